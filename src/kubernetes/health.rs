@@ -445,11 +445,14 @@ pub(crate) fn is_joining(snapshot: &Snapshot, node: &Node) -> bool {
     pods.all(|pod| pod.status.phase == "Pending" || is_reporting && pod.spec.host_network)
 }
 
-/// Returns whether a node that is being removed has just gone down. Its object is deleted next.
-pub(crate) fn is_leaving(snapshot: &Snapshot, node: &Node) -> bool {
-    let times = down_since(node).zip(clock::now(snapshot));
-    taints::is_being_removed(node)
-        && times.is_some_and(|(since, now)| now.as_second() - since < MIN_PATIENCE_SECONDS.into())
+/// Returns whether a node that is being removed has just gone down, so that its object is deleted
+/// next. Returns `None` if only a date would tell that from a removal that is stuck.
+pub(crate) fn is_leaving(snapshot: &Snapshot, node: &Node) -> Option<bool> {
+    if !taints::is_being_removed(node) || node.is_ready() {
+        return Some(false);
+    }
+    let seconds = clock::now(snapshot)?.as_second() - down_since(node)?;
+    Some(seconds < MIN_PATIENCE_SECONDS.into())
 }
 
 #[cfg(test)]

@@ -140,6 +140,11 @@ impl<'a> GroupModel<'a> {
     }
 
     fn add_rollout(&mut self, plan: &'a Plan<'a>, own: &BTreeSet<(&str, &str)>) {
+        if let Workload::DaemonSet(set) = &plan.rollout.workload
+            && let Some(gap) = daemon_set::undated_removal_gap(self.snapshot(), set)
+        {
+            self.add_gap(gap);
+        }
         let (index, first) = (self.rollouts.len(), self.pods.len());
         let placement = &self.simulator.placement;
         let is_daemon_set = matches!(plan.rollout.workload, Workload::DaemonSet(_));
