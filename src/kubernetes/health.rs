@@ -447,7 +447,7 @@ pub(crate) fn is_joining(snapshot: &Snapshot, node: &Node) -> bool {
 
 /// Returns whether a node that is being removed has just gone down, so that its object is deleted
 /// next. Returns `None` if only a date would tell that from a removal that is stuck.
-pub(crate) fn is_leaving(snapshot: &Snapshot, node: &Node) -> Option<bool> {
+pub(crate) fn is_about_to_be_deleted(snapshot: &Snapshot, node: &Node) -> Option<bool> {
     if !taints::is_being_removed(node) || node.is_ready() {
         return Some(false);
     }
@@ -510,6 +510,27 @@ mod tests {
 
         cluster.observed_at = None;
         assert!(has_unknown_age(&cluster, cluster.pods.find("n", "p").unwrap()));
+    }
+
+    #[test]
+    fn a_node_is_about_to_be_deleted_only_shortly_after_its_removal_has_stopped_it() {
+        let removal = "ToBeDeletedByClusterAutoscaler";
+        for (taint, status, now, expected) in [
+            (removal, "Unknown", "2026-01-01T00:09:00Z", Some(true)),
+            (removal, "Unknown", "2026-01-01T00:11:00Z", Some(false)),
+            (removal, "Unknown", "", None),
+            (removal, "True", "", Some(false)),
+            ("dedicated", "Unknown", "", Some(false)),
+        ] {
+            let mut cluster = snapshot(&format!(
+                "{{apiVersion: v1, kind: Node, metadata: {{name: a}}, \
+                    spec: {{taints: [{{key: {taint}, effect: NoSchedule}}]}}, status: {{conditions: \
+                    [{{type: Ready, status: '{status}', lastTransitionTime: '2026-01-01T00:00:00Z'}}]}}}}"
+            ));
+            cluster.observed_at = now.parse().ok();
+            let node = cluster.nodes.find("", "a").unwrap();
+            assert_eq!(is_about_to_be_deleted(&cluster, node), expected, "{taint} {status} {now}");
+        }
     }
 
     #[test]

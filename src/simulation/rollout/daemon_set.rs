@@ -32,7 +32,7 @@ pub(crate) fn is_eligible(placement: &Placement<'_>, set: &DaemonSet, node: &Nod
     let mut taints = node.spec.taints.iter().filter(|taint| taint.effect != "PreferNoSchedule");
     selects(set, node)
         && !health::is_joining(placement.snapshot(), node)
-        && health::is_leaving(placement.snapshot(), node) == Some(false)
+        && health::is_about_to_be_deleted(placement.snapshot(), node) == Some(false)
         && taints.all(|taint| {
             placement
                 .first_matching_toleration(&tolerations(&set.spec.template.spec), taint)
@@ -43,14 +43,15 @@ pub(crate) fn is_eligible(placement: &Placement<'_>, set: &DaemonSet, node: &Nod
 /// Returns whether a pod's node may be about to be deleted, so that no rollout waits for the pod.
 pub(super) fn leaves_with_its_node(snapshot: &Snapshot, pod: &Pod) -> bool {
     let node = target_node(pod).and_then(|name| snapshot.nodes.find("", name));
-    node.is_some_and(|node| health::is_leaving(snapshot, node) != Some(false))
+    node.is_some_and(|node| health::is_about_to_be_deleted(snapshot, node) != Some(false))
 }
 
 /// Returns a gap if the rollout ignores a node whose removal may be stuck.
 pub(super) fn undated_removal_gap(snapshot: &Snapshot, set: &DaemonSet) -> Option<Gap> {
     let mut nodes = snapshot.nodes.loaded().iter();
-    let node =
-        nodes.find(|node| health::is_leaving(snapshot, node).is_none() && selects(set, node))?;
+    let node = nodes.find(|node| {
+        health::is_about_to_be_deleted(snapshot, node).is_none() && selects(set, node)
+    })?;
     let what = format!("whether the removal of {} finishes soon", node.metadata.name);
     Some(Gap::undecided(what, "the files do not say how long it has been NotReady").decisive())
 }
