@@ -20,7 +20,7 @@ use crate::simulation::eviction::assumptions::Assumptions;
 use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
 use crate::simulation::eviction::model::{DeletionBlocker, FailureModel, Model, PodTemplates};
-use crate::simulation::eviction::state::ReplacementStage;
+use crate::simulation::eviction::state::{ReplacementStage, RunState};
 
 use super::{FailureContext, emergency};
 
@@ -146,9 +146,46 @@ pub(super) fn finding(context: &FailureContext<'_>, id: NodeId) -> Option<Findin
     }
 
     let (name, waiting) = (node.name(), waiting_pods(context.model, context.failure, id));
-    blocked_pods_finding(name, &waiting)
-        .or_else(|| stranded_workloads_finding(context, id))
+    if let Some(blocked) = blocked_pods_finding(name, &waiting) {
+        return Some(add_unschedulable_workloads(context, id, blocked));
+    }
+    stranded_workloads_finding(context, id)
         .or_else(|| (!waiting.is_empty()).then(|| unreplaced_pods_finding(name, &waiting)))
+}
+
+/// Names the workloads whose new pods stay Pending even after the emergency steps.
+fn add_unschedulable_workloads(
+    context: &FailureContext<'_>,
+    id: NodeId,
+    mut finding: Finding,
+) -> Finding {
+    let model = context.model;
+    let unschedulable = model.workloads.ids().filter(|workload| {
+        let mut ends = context.trace.final_states.iter();
+        has_pod_on(model, *workload, id)
+            && ends.all(|end| are_replacements_pending(context.stage.state(end), *workload))
+    });
+    let names = distinct_names(unschedulable.map(|workload| &model.workloads[workload].key));
+    if names.is_empty() {
+        return finding;
+    }
+
+    let node = model.placement.node(id).name();
+    let list = abbreviated_sentence_list(&names, MAX_LISTED_NAMES);
+    finding.evidence.insert(0, format!("no other node can run a new pod of {list}"));
+    finding.with_remedy(Remedy::new(format!(
+        "bring {node} back. If it is lost, make sure that it is off, taint it out-of-service, and add a node that can run {list}"
+    )))
+}
+
+fn has_pod_on(model: &Model<'_>, id: WorkloadId, node: NodeId) -> bool {
+    model.workloads[id].members.iter().any(|pod| model.candidates[*pod].node == node)
+}
+
+/// Returns whether a workload has replacements, and none of them has found a node.
+fn are_replacements_pending(state: &RunState<'_>, id: WorkloadId) -> bool {
+    let mut new = state.replacements.of_workload(id).peekable();
+    new.peek().is_some() && new.all(|(_, pod)| pod.progress == ReplacementStage::Pending)
 }
 
 /// Returns a finding if a workload is down with the node, and its replacement finds no other one.
@@ -172,15 +209,11 @@ fn stranded_workloads_finding(context: &FailureContext<'_>, id: NodeId) -> Optio
 
 fn is_stranded(context: &FailureContext<'_>, id: WorkloadId, node: NodeId) -> bool {
     let (model, workload) = (context.model, &context.model.workloads[id]);
-    let has_pod_there = workload.members.iter().any(|pod| model.candidates[*pod].node == node);
     let is_down = workload.fully_read && workload.ready_before == 0 && workload.staying.is_empty();
-    has_pod_there
+    has_pod_on(model, id, node)
         && is_down
         && Role::in_model(model, context.install, workload).loss == LossImpact::ApiRequests
-        && context.trace.final_states.iter().all(|end| {
-            let mut new = end.replacements.of_workload(id).peekable();
-            new.peek().is_some() && new.all(|(_, pod)| pod.progress == ReplacementStage::Pending)
-        })
+        && context.trace.final_states.iter().all(|end| are_replacements_pending(end, id))
 }
 
 fn unreplaced_pods_finding(node: &str, waiting: &[WaitingPod]) -> Finding {
