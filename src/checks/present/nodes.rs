@@ -27,7 +27,8 @@ use super::summary;
 const NOTED_CONDITIONS: [&str; 5] =
     ["DiskPressure", "MemoryPressure", "PIDPressure", "KernelDeadlock", "ReadonlyFilesystem"];
 
-/// Reports NotReady nodes. One without a pod of the checked workloads is only a note.
+/// Reports NotReady nodes. One without a pod of the checked workloads is only a note, unless etcd
+/// can lose no other member.
 pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let snapshot = facts.snapshot;
     let baseline = LazyCell::new(|| Baseline::new(snapshot));
@@ -71,6 +72,7 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         if has_etcd_member(snapshot, name)
             && let Some(etcd) = summary::degraded_etcd(snapshot)
         {
+            finding.severity = finding.severity.max(Severity::AtRisk);
             finding.message.push_str(&format!(". Now {etcd}"));
         }
         if let Some(why) = explain(snapshot, node) {
