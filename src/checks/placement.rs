@@ -23,7 +23,7 @@ use super::standing::facts::{
     ClusterFacts, ResolvedElection, WorkloadFacts, extension_name, region, zone,
 };
 use super::standing::{self, Topic};
-use super::{object_ref, saturating_i64};
+use super::{object_ref, present, saturating_i64};
 
 /// Reports where the replicas run, and the effect of losing each node or zone.
 pub fn assess(
@@ -170,7 +170,8 @@ fn election_states(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Ve
                 .filter(|_| state == Leadership::Held);
             let gap = held.zip(election.holder.as_ref()).and_then(|(lease, holder)| {
                 let (successors, _) = partition_standbys(facts, workload, holder);
-                (!successors.is_empty()).then(|| failover_seconds(election, lease))
+                let can_fail_over = !successors.is_empty() && !stops_etcd(facts.snapshot, holder);
+                can_fail_over.then(|| failover_seconds(election, lease))
             });
             ElectionState {
                 lease: election.rule.lease.clone(),
@@ -180,6 +181,12 @@ fn election_states(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> Ve
             }
         })
         .collect()
+}
+
+/// Returns whether the leader's node has a member that a degraded etcd needs for its quorum.
+fn stops_etcd(snapshot: &Snapshot, holder: &Holder<'_>) -> bool {
+    present::summary::degraded_etcd(snapshot).is_some()
+        && holder.node().is_some_and(|node| present::nodes::has_etcd_member(snapshot, node))
 }
 
 fn leadership(

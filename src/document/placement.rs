@@ -90,7 +90,7 @@ pub struct ElectionState {
     /// State of the Lease.
     pub state: Leadership,
     /// Minimum and maximum seconds without a leader after the loss of the leader's node; `null` if
-    /// there is no leader or no pod could take over.
+    /// there is no leader, no pod could take over, or a degraded etcd would lose its quorum.
     pub gap_after_loss: Option<[i64; 2]>,
 }
 

@@ -100,7 +100,7 @@ fn explain(snapshot: &Snapshot, node: &Node) -> Option<String> {
     (seconds >= 60).then(|| format!("its kubelet has not responded for {}", format_age(seconds)))
 }
 
-pub(super) fn has_etcd_member(snapshot: &Snapshot, node: &str) -> bool {
+pub(crate) fn has_etcd_member(snapshot: &Snapshot, node: &str) -> bool {
     control_plane::looks_like_control_plane(snapshot, node)
         && ControlPlane::find(snapshot).is_ok_and(|plane| plane.voter_on(node).is_some())
 }
