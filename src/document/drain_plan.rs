@@ -260,6 +260,9 @@ pub struct NodeBaseline {
     /// Whether the kubelet was unresponsive.
     #[serde(skip)]
     pub unresponsive: bool,
+    /// Whether an autoscaler or a deletion was removing the node.
+    #[serde(skip)]
+    pub is_being_removed: bool,
     /// Distinguishes nodes of the same name in different clusters; empty if it was not read.
     #[serde(skip)]
     pub uid: String,

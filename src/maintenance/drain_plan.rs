@@ -42,7 +42,7 @@ use crate::gpustack::models::MODEL_KIND;
 use crate::kubernetes::drain::{self, FilterResult};
 use crate::kubernetes::health;
 use crate::kubernetes::leases::{self, HolderFormat};
-use crate::kubernetes::{control_plane, workloads};
+use crate::kubernetes::{control_plane, taints, workloads};
 use crate::remediation;
 use crate::remediation::step::StepPlanner;
 use crate::simulation::eviction::baseline::Baseline;
@@ -644,6 +644,7 @@ fn node_states_before_maintenance(snapshot: &Snapshot, nodes: &[String]) -> Vec<
             kubelet_version: node.status.node_info.kubelet_version.to_string(),
             cordoned: node.spec.unschedulable,
             unresponsive: !node.is_reachable(),
+            is_being_removed: taints::is_being_removed(node),
             uid: node.uid().to_owned(),
         })
         .collect()

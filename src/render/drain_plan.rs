@@ -357,8 +357,16 @@ fn step_table(doc: &DrainPlan, wide: bool) -> Table {
 /// Returns the notes shown below a step. The usual waits are only for `wide`.
 fn step_notes(doc: &DrainPlan, step: &PlanStep, wide: bool) -> Vec<String> {
     let max_names = if wide { step.wait_for.len().max(MAX_LISTED_NAMES) } else { 2 };
-    let cordoned = step_nodes_where(doc, step, |baseline| baseline.cordoned);
-    let unresponsive = step_nodes_where(doc, step, |baseline| baseline.unresponsive);
+    let cordoned = step_nodes_where(doc, step, |node| node.cordoned && !node.is_being_removed);
+    let unresponsive =
+        step_nodes_where(doc, step, |node| node.unresponsive && !node.is_being_removed);
+    let removed = step_nodes_where(doc, step, |node| node.is_being_removed);
+    let removal_note = (!removed.is_empty()).then(|| {
+        let names = abbreviated_list(&removed, max_names);
+        let (is, it) = if removed.len() == 1 { ("is", "it") } else { ("are", "them") };
+        let advice = if doc.is_automatic { "let that finish first" } else { &format!("skip {it}") };
+        format!("{names} {is} being removed: {advice}")
+    });
     let api_note = step
         .api_away
         .then(|| format!("the API is down while {} restarts", step.nodes.join(" or ")));
@@ -397,6 +405,7 @@ fn step_notes(doc: &DrainPlan, step: &PlanStep, wide: bool) -> Vec<String> {
     api_note
         .into_iter()
         .chain(etcd_note)
+        .chain(removal_note)
         .chain(cordon_note)
         .chain(not_ready_note)
         .chain(step.plan.as_ref().map(describe_preparation))

@@ -14,4 +14,5 @@ run:
     each: [{status: {conditions: [{type: Ready, status: 'False'}]}}]
 cases:
   a rollout does not stall on it: {ask: [rollout-preflight, daemonset/agent, -n, logs], verdict: safe, exit: 0, absent: [rollout-stalls]}
+  a plan skips it: {ask: [drain-plan], verdict: safe, exit: 0, shows: ['n1 is being removed: skip it'], hides: [find out why]}
   the audit raises no alarm: {ask: [audit], verdict: safe, exit: 0}
