@@ -16,9 +16,10 @@ use crate::fixes::repair;
 use crate::kubernetes::drain::{DrainRefusal, FilterResult};
 use crate::kubernetes::{eviction, health};
 use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
-use crate::simulation::eviction::model::Budget;
+use crate::simulation::eviction::model::{Budget, Candidate};
 use crate::simulation::eviction::state::PodFate;
 use crate::simulation::eviction::trace::Trace;
+use crate::simulation::health::WorkloadPods;
 
 use super::{CheckContext, DrainCheck};
 
@@ -282,14 +283,21 @@ pub(crate) fn pods_needing_manual_action<'a>(
         .collect()
 }
 
-/// Returns whether a Ready pod of a drained node is evicted and gets a replacement.
+/// Returns whether a Ready or starting pod of a drained node is evicted and gets a replacement.
 fn is_replaced(context: &CheckContext<'_>, id: CandidateId) -> bool {
     let trace = context.trace;
     let candidate = &trace.model.candidates[id];
-    health::has_worked(candidate.pod)
+    (health::has_worked(candidate.pod) || is_starting(context, candidate))
         && context.may_be_removed(id)
         && !candidate.is_victim
         && trace.final_states.iter().any(|end| trace.replacement(end, id).is_some())
+}
+
+fn is_starting(context: &CheckContext<'_>, candidate: &Candidate<'_>) -> bool {
+    candidate.workload.is_some_and(|id| {
+        let key = &context.trace.model.workloads[id].key;
+        WorkloadPods::find(context.snapshot, key).is_starting(candidate.pod)
+    })
 }
 
 /// Reports `replica-never-ready` for the pods from `pods_needing_manual_action`.
