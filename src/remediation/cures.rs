@@ -138,6 +138,10 @@ impl Prover for PlanParts<'_> {
     fn cure<'h>(&mut self, group: &'h [Hazard], _: &mut Vec<Vec<Hazard>>) -> Vec<Part<'h>> {
         let plan = self.document.ways.first();
         let planned = |hazard: &Hazard| {
+            // A plan that skips a Terminating pod no longer reports its data, but does not save it.
+            if hazard.lead().code == Code::LocalData && self.repair_of_drained_node().is_some() {
+                return None;
+            }
             let mut cures = plan.into_iter().flat_map(|plan| &plan.cures);
             cures.find(|(key, _)| *key == hazard.lead().finding.key()).map(|(_, cure)| cure)
         };
@@ -155,7 +159,11 @@ impl Prover for PlanParts<'_> {
                 cure.text = plan::join_steps(plan);
             }
             // Loosening a PDB for a workload that cannot create pods takes it down.
-            if let Some(repair) = self.repair_of_same_workload(&hazards)
+            let mut repair = self.repair_of_same_workload(&hazards);
+            if repair.is_none() && cure.is_whole_plan {
+                repair = self.repair_of_drained_node();
+            }
+            if let Some(repair) = repair
                 && cure.advised_by.is_none()
                 && plan.is_some()
             {
@@ -239,6 +247,15 @@ impl PlanParts<'_> {
         Some(&finding.remedy)
     }
 
+    /// Returns the repair of a node whose kubelet stops no pods. A plan only skips those pods.
+    fn repair_of_drained_node(&self) -> Option<&Remedy> {
+        let mut findings = self.document.findings.iter();
+        let finding = findings.find(|finding| {
+            finding.code == Code::NodeNotResponding && finding.needs_repair_first()
+        })?;
+        Some(&finding.remedy)
+    }
+
     /// Returns the step in words for hazards that no simulated change prevents.
     fn unplanned_cure(&self, plan: &Plan, hazards: &[&Hazard]) -> Cure {
         let (document, finding) = (self.document, &hazards[0].lead().finding);
@@ -263,9 +280,10 @@ impl PlanParts<'_> {
             }
             (Some(instead), true) => Cure::in_words(instead),
             (None, true) => whole,
+            _ if finding.code == Code::LocalData => steps::advised(hazards, self.kubectl),
             // The plan leaves this to an operator or to a dry run.
             _ if !plan.remaining_findings.contains(&finding.key()) || plan.dry_run => whole,
-            _ if matches!(finding.code, Code::LocalData | Code::ReplicaNeverReady)
+            _ if finding.code == Code::ReplicaNeverReady
                 || finding.remedy.timing == RemedyTiming::First =>
             {
                 steps::advised(hazards, self.kubectl)

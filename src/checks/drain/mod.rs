@@ -186,8 +186,10 @@ impl CheckContext<'_> {
 
     /// Returns the remedy for a node whose kubelet is unresponsive.
     fn unresponsive_node_remedy(&self, node: &str) -> Remedy {
-        Remedy::new("restart its kubelet. If the machine is lost and off, delete the node instead")
-            .with_command(self.kubectl.script(repair::delete_node(node)))
+        Remedy::repair(format!(
+            "bring {node} back, or delete the node if its machine is lost and off"
+        ))
+        .with_command(self.kubectl.script(repair::delete_node(node)))
     }
 
     /// Returns the remedy for problems that only arise from draining several nodes at once.
