@@ -202,8 +202,7 @@ fn is_held_by_hand(snapshot: &Snapshot, node: &Node) -> bool {
 
 /// Returns whether a node is cordoned, down or under pressure, and no controller is about to remove or release it.
 pub(crate) fn can_return(snapshot: &Snapshot, node: &Node) -> bool {
-    (node.spec.unschedulable || health::is_down(node) || health::pressure(node).is_some())
-        && is_held_by_hand(snapshot, node)
+    (node.spec.unschedulable || health::needs_repair(node)) && is_held_by_hand(snapshot, node)
 }
 
 /// Advises to bring back such nodes. Returns `None` without a node.

@@ -4,8 +4,8 @@
 //! The waiting reasons are those of `pkg/kubelet/images/types.go` and
 //! `pkg/kubelet/kuberuntime/kuberuntime_container.go`.
 
-use crate::cluster::objects::Meta;
 use crate::cluster::objects::{Condition, ContainerStatus, ContainerWaiting, Node, Pod, PodSpec};
+use crate::cluster::objects::{Meta, Toleration};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::crash_loops;
 
@@ -413,6 +413,29 @@ pub(crate) fn pressure(node: &Node) -> Option<&'static str> {
     Some(condition)
 }
 
+/// Returns whether a node takes no new pods until it is repaired.
+pub(crate) fn needs_repair(node: &Node) -> bool {
+    is_down(node) || pressure(node).is_some()
+}
+
+/// Returns the spec of a new pod that is also admitted to nodes that are cordoned, down or under
+/// pressure. Scheduling it shows whether the return of such a node would help.
+pub(crate) fn tolerating_closed_nodes(spec: &PodSpec) -> PodSpec {
+    const OUT_OF_SERVICE_TAINTS: [&str; 3] = [
+        "node.kubernetes.io/not-ready",
+        "node.kubernetes.io/unreachable",
+        "node.kubernetes.io/unschedulable",
+    ];
+    let mut spec = spec.clone();
+    let keys = OUT_OF_SERVICE_TAINTS.into_iter().chain(PRESSURE_TAINTS.map(|(key, _)| key));
+    spec.tolerations.extend(keys.map(|key| Toleration {
+        key: key.to_owned(),
+        operator: "Exists".to_owned(),
+        ..Toleration::default()
+    }));
+    spec
+}
+
 pub(crate) const NO_NETWORK: &str = "NetworkUnavailable";
 
 /// Returns whether a node has reported `NetworkUnavailable` for longer than its routes take. Its pods
@@ -504,15 +527,6 @@ mod tests {
     }
 
     #[test]
-    fn the_age_of_an_unready_pod_is_unknown_only_without_a_date() {
-        let mut cluster = unready_for(9, "", "");
-        assert!(!has_unknown_age(&cluster, cluster.pods.find("n", "p").unwrap()));
-
-        cluster.observed_at = None;
-        assert!(has_unknown_age(&cluster, cluster.pods.find("n", "p").unwrap()));
-    }
-
-    #[test]
     fn a_node_is_about_to_be_deleted_only_shortly_after_its_removal_has_stopped_it() {
         let removal = "ToBeDeletedByClusterAutoscaler";
         for (taint, status, now, expected) in [
@@ -531,6 +545,15 @@ mod tests {
             let node = cluster.nodes.find("", "a").unwrap();
             assert_eq!(is_about_to_be_deleted(&cluster, node), expected, "{taint} {status} {now}");
         }
+    }
+
+    #[test]
+    fn the_age_of_an_unready_pod_is_unknown_only_without_a_date() {
+        let mut cluster = unready_for(9, "", "");
+        assert!(!has_unknown_age(&cluster, cluster.pods.find("n", "p").unwrap()));
+
+        cluster.observed_at = None;
+        assert!(has_unknown_age(&cluster, cluster.pods.find("n", "p").unwrap()));
     }
 
     #[test]

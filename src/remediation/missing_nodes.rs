@@ -67,8 +67,7 @@ pub(super) fn advise(
 
 fn with_nodes_back(snapshot: &Snapshot, nodes: &[&Node]) -> Snapshot {
     let names: Vec<String> = nodes.iter().map(|node| node.metadata.name.clone()).collect();
-    let down =
-        nodes.iter().filter(|node| health::is_down(node) || health::pressure(node).is_some());
+    let down = nodes.iter().filter(|node| health::needs_repair(node));
     let down: BTreeSet<&str> = down.map(|node| node.metadata.name.as_str()).collect();
     let mut open = snapshot.clone();
     set_cordoned(&mut open, &names, false);

@@ -12,6 +12,7 @@ run:
   app/pinned:
     on: [n1]
     mounts: [weights]
+    requests: {cpu: '10'}
     spec: &usual {tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 300}]}
     each: [&lost {status: {conditions: [{type: Ready, status: 'False', lastTransitionTime: '2026-03-02T09:56:00Z'}]}}]
   app/web: {on: [n2, n3], spec: *usual, each: [*lost]}
@@ -39,6 +40,10 @@ cases:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [node-not-responding], shows: [make sure that it is off]}
   the claim needs no repair:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [volume-pinned], hides: [repair its PersistentVolumeClaims]}
+  a rollout needs the node, although its old pod fills it:
+    {ask: [rollout-preflight, deployment/pinned, -n, app], verdict: unsafe, exit: 1, findings: [rollout-stalls], shows: [bring n1 back]}
+  its drain advises its return first:
+    {ask: [n2], verdict: unsafe, outcome: hangs, exit: 1, findings: [node-not-responding], shows: ['To do: bring n2 back']}
   the audit says what is down:
     {ask: [audit], verdict: unsafe, exit: 1, findings: [node-not-ready], shows: ['As a result, pinned is down', has not responded for 4 min], hides: [workload-down]}
   a workload that has been replaced is named last:

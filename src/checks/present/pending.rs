@@ -7,7 +7,6 @@ use std::collections::BTreeSet;
 
 use crate::cluster::objects::{
     Node, PersistentVolume, PersistentVolumeClaim, Pod, ResourceList, SelectorRequirement,
-    Toleration,
 };
 use crate::document::origin::Fault;
 use crate::document::phrasing::abbreviated_sentence_list;
@@ -21,13 +20,6 @@ use crate::simulation::rollout::daemon_set;
 
 use super::cause::{RootCause, describe_pod, quote};
 use super::diagnosis::WorkloadState;
-
-/// The taints that a node loses once it is Ready and uncordoned.
-const OUT_OF_SERVICE_TAINTS: [&str; 3] = [
-    "node.kubernetes.io/not-ready",
-    "node.kubernetes.io/unreachable",
-    "node.kubernetes.io/unschedulable",
-];
 
 /// The annotation of a claim for which the scheduler has chosen a node.
 const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
@@ -108,13 +100,7 @@ fn cause_in_closed_nodes(state: &WorkloadState<'_, '_>, pod: &Pod) -> Option<Roo
 
 /// Returns the nodes that would accept the pod if they were not cordoned, NotReady or under pressure.
 fn closed_nodes_with_room<'a>(state: &WorkloadState<'_, 'a>, pod: &Pod) -> Vec<&'a Node> {
-    let mut spec = (*pod.spec).clone();
-    let keys = OUT_OF_SERVICE_TAINTS.into_iter().chain(health::PRESSURE_TAINTS.map(|(key, _)| key));
-    spec.tolerations.extend(keys.map(|key| Toleration {
-        key: key.to_owned(),
-        operator: "Exists".to_owned(),
-        ..Toleration::default()
-    }));
+    let spec = health::tolerating_closed_nodes(&pod.spec);
     let tolerant = IncomingPod { spec: &spec, ..IncomingPod::from_pod(pod) };
 
     let (mut closed, open): (Vec<&Node>, Vec<&Node>) =
@@ -139,7 +125,7 @@ fn decide(state: &WorkloadState<'_, '_>, pod: &IncomingPod<'_>, node: &Node) -> 
 }
 
 fn is_closed(node: &Node) -> bool {
-    node.spec.unschedulable || health::is_down(node) || health::pressure(node).is_some()
+    node.spec.unschedulable || health::needs_repair(node)
 }
 
 fn requirements_of(volume: &PersistentVolume) -> impl Iterator<Item = &SelectorRequirement> {

@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::cluster::ids::NodeId;
-use crate::cluster::objects::{PodSpec, Toleration};
 use crate::document::phrasing::abbreviated_list;
+use crate::kubernetes::health;
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::new_pod::Stage;
 use crate::kubernetes::node_plugins::PluginOutage;
 use crate::kubernetes::scheduling::{
-    self, Constraint, Decision, IncomingPod, NodeSet, Obstacle, node_ports,
+    self, Constraint, Decision, IncomingPod, NodeSet, Obstacle, Placement, node_ports,
 };
 use crate::kubernetes::webhook_failures::CallFailure;
 use crate::simulation::apply::admission::TerminationBlocker;
@@ -112,7 +112,7 @@ impl fmt::Display for Stall {
             Self::NoNode { waits_for, .. } if !waits_for.is_empty() => {
                 write!(
                     out,
-                    "a new pod needs a node that is cordoned or down ({})",
+                    "a new pod needs a node that is cordoned or unhealthy ({})",
                     abbreviated_list(waits_for, 2)
                 )
             }
@@ -403,25 +403,27 @@ impl GroupRun<'_> {
                 }
                 None => scheduling::fits_anywhere(&without_old, &incoming, true),
             };
-        let waits_for =
-            if pod.pinned.is_none() { self.missing_nodes_for(&incoming) } else { Vec::new() };
+        let waits_for = if pod.pinned.is_none() {
+            self.missing_nodes_for(&incoming, &without_old)
+        } else {
+            Vec::new()
+        };
         let (obstacle, constraint) = (Obstacle::of(&rejections), Constraint::deciding(&rejections));
         Stall::NoNode { refusals, old_pods_block, obstacle, constraint, waits_for }
     }
 
-    /// Returns the nodes that reject a pod only because they are cordoned or down.
-    fn missing_nodes_for(&self, pod: &IncomingPod<'_>) -> Vec<String> {
-        let added = ["unschedulable", "not-ready", "unreachable"].map(|name| Toleration {
-            key: format!("node.kubernetes.io/{name}"),
-            operator: "Exists".to_owned(),
-            ..Toleration::default()
-        });
-        let tolerations = [pod.spec.tolerations.as_slice(), &added].concat().into();
-        let spec = PodSpec { tolerations, ..PodSpec::clone(pod.spec) };
-        let decisions =
-            scheduling::decide_all(&self.placement, &IncomingPod { spec: &spec, ..*pod });
-        let nodes = decisions.get(&Decision::Fits).into_iter().flat_map(NodeSet::iter);
-        nodes.map(|node| self.placement.node(node).name().to_owned()).collect()
+    /// Returns the nodes that reject a pod only because they are cordoned or unhealthy. If there are
+    /// none, returns the unhealthy ones that also need the room of the old pods.
+    fn missing_nodes_for(&self, pod: &IncomingPod<'_>, without_old: &Placement<'_>) -> Vec<String> {
+        let spec = health::tolerating_closed_nodes(pod.spec);
+        let tolerant = IncomingPod { spec: &spec, ..*pod };
+
+        let mut nodes = fitting_nodes(&self.placement, &tolerant);
+        if nodes.is_empty() && !scheduling::fits_anywhere(without_old, pod, true) {
+            nodes = fitting_nodes(without_old, &tolerant);
+            nodes.retain(|node| health::needs_repair(self.placement.node(*node).node()));
+        }
+        nodes.into_iter().map(|node| self.placement.node(node).name().to_owned()).collect()
     }
 
     /// Returns the subset of `nodes` on which the pod cannot start. Checks only the nodes that may
@@ -527,6 +529,11 @@ impl GroupRun<'_> {
         }
         holders
     }
+}
+
+fn fitting_nodes(placement: &Placement<'_>, pod: &IncomingPod<'_>) -> Vec<NodeId> {
+    let decisions = scheduling::decide_all(placement, pod);
+    decisions.get(&Decision::Fits).into_iter().flat_map(NodeSet::iter).collect()
 }
 
 #[cfg(test)]
