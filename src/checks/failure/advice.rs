@@ -2,14 +2,16 @@
 //! with a command where it finds one.
 
 use crate::catalog::providers::{DELETE_BOTH, POD_DELETION_SETTING};
+use crate::cluster::objects::Node;
 use crate::document::finding::Remedy;
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
 use crate::document::risk;
 use crate::fixes::node_label;
-use crate::fixes::{FixContext, recommended, spread};
+use crate::fixes::{FixContext, lasting, recommended, repair, spread};
 use crate::gpustack::models::{self, MODEL_KIND};
 use crate::kubernetes::health;
 use crate::kubernetes::node_lifecycle::lost_zone;
+use crate::kubernetes::scheduling::{self, Decision, IncomingPod};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::health::WorkloadPods;
 
@@ -35,6 +37,33 @@ pub(super) fn wait_for_peers(context: &FailureContext<'_>, key: &WorkloadKey) ->
     has_peer.then(|| Remedy::new(step))
 }
 
+/// Advises the repair of the other nodes that would take a replacement if they were healthy.
+fn repair_spare_nodes(context: &FailureContext<'_>, key: &WorkloadKey) -> Option<Remedy> {
+    let (snapshot, placement) = (context.snapshot, &context.model.placement);
+    let mut nodes: Vec<&Node> = snapshot.nodes.loaded().iter().collect();
+    nodes.retain(|node| {
+        health::needs_repair(node)
+            && !context.nodes.contains(&node.metadata.name)
+            && repair::can_return(snapshot, node)
+    });
+    if nodes.is_empty() {
+        return None;
+    }
+
+    let lost = lasting::pods_of(snapshot, key)
+        .find(|pod| context.nodes.iter().any(|node| pod.node() == Some(node.as_str())))?;
+    let mut spec = health::tolerating_closed_nodes(&lost.spec);
+    spec.node_name = None;
+    let replacement = IncomingPod { spec: &spec, ..IncomingPod::from_pod(lost) };
+    nodes.retain(|node| {
+        let id = placement.node_id(&node.metadata.name);
+        id.is_some_and(|id| {
+            scheduling::decide_on_node(placement, &replacement, id) == Decision::Fits
+        })
+    });
+    repair::return_of_nodes(snapshot, &nodes, context.kubectl)
+}
+
 pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Remedy {
     let name = &row.name;
     Remedy::new(match row.cause {
@@ -45,6 +74,11 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
             && let Some(wait) = wait_for_peers(context, &super::severity::key_of(row)) =>
         {
             return wait;
+        }
+        Cause::Unschedulable | Cause::VolumePinned
+            if let Some(repair) = repair_spare_nodes(context, &super::severity::key_of(row)) =>
+        {
+            return repair;
         }
         _ if waits_by_design(context, row) => {
             format!(

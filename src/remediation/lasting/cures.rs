@@ -182,7 +182,7 @@ fn candidates(context: FixContext<'_>, hazard: &Hazard, stage: Stage) -> Vec<Can
 
 /// Returns a copy of the node that a workload cannot leave.
 fn new_node(context: FixContext<'_>, hazard: &Hazard) -> Option<Candidate> {
-    if hazard.lead().loses_zone {
+    if hazard.lead().loses_zone || hazard.has_broken_spare_node() {
         return None;
     }
     let name = hazard.lead().node.as_ref();

@@ -19,7 +19,7 @@ pub(crate) mod text;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::document::audit::Problem;
+use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef, Severity};
 use crate::document::harm::HarmClass;
@@ -43,6 +43,13 @@ pub(crate) struct Hazard {
 }
 
 impl Hazard {
+    /// Returns whether the check of a failure has found a broken node that could run the workload.
+    pub(crate) fn has_broken_spare_node(&self) -> bool {
+        self.problems.iter().any(|problem| {
+            problem.event == EventKind::NodeFailure && problem.finding.needs_repair_first()
+        })
+    }
+
     pub(crate) fn lead(&self) -> &Problem {
         &self.problems[0]
     }

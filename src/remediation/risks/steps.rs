@@ -76,8 +76,12 @@ pub(crate) fn candidates(context: FixContext<'_>, hazard: &Hazard) -> Vec<Fix> {
         Cause::NoRoom if lead.loses_zone => node_label::candidates(context, &key),
         Cause::NoRoom => {
             let uncordon = lasting::uncordon_for(context, &key, lead.node.as_deref());
-            let fixes = uncordon.into_iter().chain(recommended::whole_fix(context, &key));
-            fixes.chain(node_label::candidates(context, &key)).collect()
+            let mut fixes: Vec<Fix> =
+                uncordon.into_iter().chain(recommended::whole_fix(context, &key)).collect();
+            if !hazard.has_broken_spare_node() {
+                fixes.extend(node_label::candidates(context, &key));
+            }
+            fixes
         }
         // The PDB is right to wait for the pods of a missing node.
         Cause::BlockingBudget if !missing_nodes(context, hazard).is_empty() => {
