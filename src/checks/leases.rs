@@ -116,7 +116,9 @@ fn build_document(
     let mut header = build_header("LeaseStatus", snapshot, install);
     // No standby takes over without etcd.
     if is_alone {
-        header.broken_now.extend(present::summary::degraded_etcd(snapshot));
+        header
+            .broken_now
+            .extend(present::summary::degraded_etcd(snapshot).map(|etcd| etcd.to_string()));
     }
     build_view(
         header,

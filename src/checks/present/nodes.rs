@@ -72,7 +72,8 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         if has_etcd_member(snapshot, name)
             && let Some(etcd) = summary::degraded_etcd(snapshot)
         {
-            finding.severity = finding.severity.max(Severity::AtRisk);
+            let least = if etcd.has_quorum { Severity::AtRisk } else { Severity::Unsafe };
+            finding.severity = finding.severity.max(least);
             finding.message.push_str(&format!(". Now {etcd}"));
         }
         if let Some(why) = explain(snapshot, node) {

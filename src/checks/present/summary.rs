@@ -1,6 +1,7 @@
 //! Lists the present faults that an answer names, although its verdict does not grade them.
 
 use std::collections::BTreeSet;
+use std::fmt;
 
 use crate::catalog::providers::Provider;
 use crate::checks::workload_ref;
@@ -34,15 +35,36 @@ pub(crate) fn for_prediction(
     let dns = system_pods.filter(|pod| Provider::of(pod) == Some(Provider::Dns));
     lines.extend(describe_down_workloads(snapshot, dns, &mut named));
     lines.extend(outages.into_iter().map(|outage| outage.message));
-    lines.extend(degraded_etcd(snapshot));
+    lines.extend(degraded_etcd(snapshot).map(|etcd| etcd.to_string()));
 
     let local = nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
     lines.extend(describe_down_workloads(snapshot, local, &mut named));
     lines
 }
 
-/// Describes an etcd that has lost a member with its node, and can lose no other.
-pub(crate) fn degraded_etcd(snapshot: &Snapshot) -> Option<String> {
+/// An etcd that has lost members with their nodes, and can lose no other.
+pub(crate) struct DegradedEtcd {
+    left: usize,
+    all: usize,
+    pub has_quorum: bool,
+}
+
+impl fmt::Display for DegradedEtcd {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { left, all, has_quorum } = self;
+        if *has_quorum {
+            write!(out, "etcd has {left} of {all} members, and stops if it loses another")
+        } else {
+            // A member may outlive its kubelet, so the API may still respond.
+            write!(
+                out,
+                "etcd has {left} of {all} members that are known to be up, which is no quorum"
+            )
+        }
+    }
+}
+
+pub(crate) fn degraded_etcd(snapshot: &Snapshot) -> Option<DegradedEtcd> {
     if !snapshot.nodes.loaded().iter().any(health::is_down) {
         return None;
     }
@@ -50,8 +72,10 @@ pub(crate) fn degraded_etcd(snapshot: &Snapshot) -> Option<String> {
     let (left, all) = (plane.healthy_voters(), plane.voters.len());
     let has_lost_node =
         plane.voters.iter().any(|voter| !voter.healthy && health::is_down(voter.node));
-    (has_lost_node && left == plane.quorum())
-        .then(|| format!("etcd has {left} of {all} members, and stops if it loses another"))
+    if !has_lost_node || left > plane.quorum() {
+        return None;
+    }
+    Some(DegradedEtcd { left, all, has_quorum: left == plane.quorum() })
 }
 
 /// Describes the workloads of `pods` that are down, unless they are `named` already.
