@@ -138,7 +138,7 @@ impl Prover for PlanParts<'_> {
     fn cure<'h>(&mut self, group: &'h [Hazard], _: &mut Vec<Vec<Hazard>>) -> Vec<Part<'h>> {
         let plan = self.document.ways.first();
         let planned = |hazard: &Hazard| {
-            // A plan that skips a Terminating pod no longer reports its data, but does not save it.
+            // Skipping a Terminating pod hides the loss of its data, but does not prevent it.
             if hazard.lead().code == Code::LocalData && self.repair_of_drained_node().is_some() {
                 return None;
             }
