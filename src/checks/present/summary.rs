@@ -100,3 +100,38 @@ fn is_down(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
     let workload = WorkloadPods::find(snapshot, key);
     workload.ready == 0 && workload.has_stuck_member()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::testing::snapshot;
+
+    /// Returns a k3s cluster whose nodes all run etcd. The first `dead` nodes are unreachable.
+    fn etcd_cluster(members: usize, dead: usize) -> Snapshot {
+        let mut nodes = Vec::new();
+        for index in 0..members {
+            let ready = if index < dead { "Unknown" } else { "True" };
+            nodes.push(format!(
+                "{{apiVersion: v1, kind: Node, metadata: {{name: n{index}, \
+                    annotations: {{etcd.k3s.cattle.io/node-name: n{index}}}}}, \
+                    status: {{conditions: [{{type: Ready, status: '{ready}'}}]}}}}"
+            ));
+        }
+        snapshot(&nodes.join("\n---\n"))
+    }
+
+    #[test]
+    fn etcd_is_degraded_if_dead_nodes_leave_no_spare_member() {
+        for (members, dead, has_quorum) in [
+            (1, 0, None),
+            (3, 0, None),
+            (3, 1, Some(true)),
+            (3, 2, Some(false)),
+            (5, 1, None),
+            (5, 2, Some(true)),
+        ] {
+            let etcd = degraded_etcd(&etcd_cluster(members, dead));
+            assert_eq!(etcd.map(|etcd| etcd.has_quorum), has_quorum, "{dead} of {members}");
+        }
+    }
+}
