@@ -548,6 +548,26 @@ mod tests {
     }
 
     #[test]
+    fn a_pod_gains_tolerations_only_for_cordoned_and_unhealthy_nodes() {
+        let cluster = snapshot(
+            "{apiVersion: v1, kind: Pod, metadata: {name: p, namespace: n}, \
+                spec: {tolerations: [{key: gpu, operator: Exists}]}}",
+        );
+        let spec = tolerating_closed_nodes(&cluster.pods.find("n", "p").unwrap().spec);
+        for (key, expected) in [
+            ("gpu", true),
+            ("node.kubernetes.io/unreachable", true),
+            ("node.kubernetes.io/unschedulable", true),
+            ("node.kubernetes.io/disk-pressure", true),
+            ("node-role.kubernetes.io/control-plane", false),
+            ("", false),
+        ] {
+            let is_tolerated = spec.tolerations.iter().any(|toleration| toleration.key == key);
+            assert_eq!(is_tolerated, expected, "{key}");
+        }
+    }
+
+    #[test]
     fn the_age_of_an_unready_pod_is_unknown_only_without_a_date() {
         let mut cluster = unready_for(9, "", "");
         assert!(!has_unknown_age(&cluster, cluster.pods.find("n", "p").unwrap()));
