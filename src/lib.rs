@@ -55,3 +55,6 @@ mod switches;
 pub mod text;
 pub mod values;
 pub mod what_if;
+
+// `Cargo.toml` lists these only for their features. Cargo would report them as unused.
+use {getrandom as _, hashbrown as _, num_integer as _, once_cell as _, regex_automata as _};

@@ -6,7 +6,7 @@ on:
 permissions:
   contents: read
 env:
-  RUSTUP_TOOLCHAIN: "1.95"
+  RUSTUP_TOOLCHAIN: "1.100"
 jobs:
   # The tests that need no cluster, with every sweep in full.
   offline:
@@ -39,7 +39,7 @@ jobs:
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       - run: ALL=1 .ci/install
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0

@@ -6,7 +6,7 @@ on:
 permissions:
   contents: read
 env:
-  RUSTUP_TOOLCHAIN: "1.95"
+  RUSTUP_TOOLCHAIN: "1.100"
 jobs:
   test:
     runs-on: ubuntu-24.04
@@ -18,7 +18,7 @@ jobs:
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache: false
       # The components of the control plane, krew and the tools are installed once.
       - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5

@@ -140,7 +140,7 @@ impl CompletionRequest {
                 // kubectl's completion scripts prepend the flag themselves.
                 let value = match &flag {
                     Some(flag) if requester == Requester::Kubectl => {
-                        value.strip_prefix(flag.as_str()).unwrap_or(&value)
+                        value.trim_prefix(flag.as_str())
                     }
                     _ => &value,
                 };

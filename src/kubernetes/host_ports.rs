@@ -189,7 +189,7 @@ fn listen_address(flag: &str, value: &str) -> Option<(String, u16)> {
     match *words.last()? {
         "port" => Some((String::new(), number(value)?)),
         "endpoint" | "address" | "addr" | "bind" | "listen" => {
-            let (host, port) = value.strip_prefix("tcp://").unwrap_or(value).rsplit_once(':')?;
+            let (host, port) = value.trim_prefix("tcp://").rsplit_once(':')?;
             let bracketed = host.starts_with('[') && host.ends_with(']');
             let host = normalize_address(host);
             let is_local =

@@ -233,11 +233,11 @@ fn workload_of_pod_name(snapshot: &Snapshot, namespace: &str, pod: &str) -> Opti
     if let Some(set) = snapshot.stateful_sets.find(namespace, rest)
         && last.bytes().all(|byte| byte.is_ascii_digit())
     {
-        return Some(key("StatefulSet", rest)).filter(|_| set.spec.replicas != Some(0));
+        return (set.spec.replicas != Some(0)).then(|| key("StatefulSet", rest));
     }
     let (name, _) = rest.rsplit_once('-').filter(|_| last.len() == 5)?;
     let deployment = snapshot.deployments.find(namespace, name)?;
-    Some(key("Deployment", name)).filter(|_| deployment.spec.replicas != Some(0))
+    (deployment.spec.replicas != Some(0)).then(|| key("Deployment", name))
 }
 
 /// A pod or node that matches a holder identity.

@@ -143,7 +143,7 @@ fn parse(text: &str) -> Option<Quantity> {
         Factor::Ten(exponent) => (exponent, 1),
         Factor::Two(exponent) => (0, 1_i128 << exponent),
     };
-    let digits: SmallVec<[i128; 12]> =
+    let digits: SmallVec<i128, 12> =
         whole.bytes().chain(fraction.bytes()).map(|digit| i128::from(digit - b'0')).collect();
     let point = shift.saturating_add(i64::try_from(whole.len()).ok()?);
     let magnitude = scale_digits(&digits, point, multiplier * NANOS_PER_UNIT);

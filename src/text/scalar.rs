@@ -35,7 +35,7 @@ fn parse_number(text: &str) -> Option<f64> {
     let plain = text.replace('_', "");
     let (sign, digits) = match plain.strip_prefix('-') {
         Some(rest) => (-1.0, rest),
-        None => (1.0, plain.strip_prefix('+').unwrap_or(&plain)),
+        None => (1.0, plain.trim_prefix('+')),
     };
     let lower = digits.to_ascii_lowercase();
     let (radix, body) = match lower.as_bytes() {

@@ -143,7 +143,7 @@ pub(super) fn locate_objects(path: &Path) -> Vec<(ObjectRef, Location)> {
         let entries = manifest_entries(path).unwrap_or_default();
         return entries.iter().flat_map(|(path, _)| locate_objects(path)).collect();
     }
-    let file = path.strip_prefix(".").unwrap_or(path).to_string_lossy().into_owned();
+    let file = path.trim_prefix(".").to_string_lossy().into_owned();
     let bytes = if path.is_file() { read_bytes(&path.to_string_lossy()).ok() } else { None };
     let Some(source) = bytes.and_then(|bytes| SourceFile::decode(&file, &bytes).ok()) else {
         return Vec::new();

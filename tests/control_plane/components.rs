@@ -100,13 +100,13 @@ pub fn go_install(packages: &[&str], destination: &Path) -> Result<(), String> {
         .output()
         .map_err(|error| {
             format!(
-                "cannot run go ({error}): install Go 1.26 or newer from \
+                "cannot run go ({error}): install Go 1.27 or newer from \
             https://go.dev/dl and put it on PATH"
             )
         })?;
     if !output.status.success() {
         return Err(format!(
-            "go install failed in {}; it needs Go 1.26 or newer (https://go.dev/dl) and a module \
+            "go install failed in {}; it needs Go 1.27 or newer (https://go.dev/dl) and a module \
                 proxy:\n{}",
             module.display(),
             String::from_utf8_lossy(&output.stderr)

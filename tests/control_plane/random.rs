@@ -116,17 +116,12 @@ const MIN_SCENARIO_PERCENTS: [(&str, usize); 7] = [
 pub fn selftest() -> Trial {
     Trial::test("random::holds its shares of hard states", || {
         let mut problems = Vec::new();
-        for seeds in [1..=1000] {
-            let states: Vec<GeneratedState> = seeds.clone().map(GeneratedState::new).collect();
-            for (scenario, share) in MIN_SCENARIO_PERCENTS {
-                let count =
-                    states.iter().filter(|state| state.scenarios.contains(scenario)).count();
-                if count * 100 < states.len() * share {
-                    problems.push(format!(
-                        "seeds {seeds:?}: {scenario} in {count} of {}, wanted {share} %",
-                        states.len()
-                    ));
-                }
+        let states: Vec<GeneratedState> = (1..=1000).map(GeneratedState::new).collect();
+        for (scenario, share) in MIN_SCENARIO_PERCENTS {
+            let count = states.iter().filter(|state| state.scenarios.contains(scenario)).count();
+            if count * 100 < states.len() * share {
+                problems
+                    .push(format!("{scenario} in {count} of {}, wanted {share} %", states.len()));
             }
         }
         for (scenario, _) in MIN_SCENARIO_PERCENTS {

@@ -58,7 +58,7 @@ impl ThirdPartyProgram {
 fn run_go(folder: &Path, bin: &Path, arguments: &[&str]) -> Result<String, String> {
     let output = Command::new("go").args(arguments).env("GOBIN", bin).current_dir(folder).output();
     let output = output.map_err(|error| {
-        format!("cannot run go ({error}): install Go 1.26 or newer from https://go.dev/dl")
+        format!("cannot run go ({error}): install Go 1.27 or newer from https://go.dev/dl")
     })?;
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     if output.status.success() {

@@ -35,7 +35,7 @@ fn mentions(text: &str, root: &Command) -> Vec<Mention> {
             let mut words = part.split(' ');
             let starts_with_command =
                 words.next().is_some_and(|it| root.find_subcommand(it).is_some());
-            let short = Some(part).filter(|_| is_inline && starts_with_command);
+            let short = (is_inline && starts_with_command).then_some(part);
             let arguments = full.chain(short).map(str::to_owned);
             found.extend(arguments.map(|arguments| Mention { arguments, is_inline }));
         }

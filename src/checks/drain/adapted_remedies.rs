@@ -52,7 +52,7 @@ fn argument_names_replacement_pod(
     namespace: Option<&str>,
     argument: &str,
 ) -> bool {
-    let name = argument.strip_prefix("pod/").unwrap_or(argument);
+    let name = argument.trim_prefix("pod/");
     let pod = match namespace {
         Some(namespace) => snapshot.pods.find(namespace, name),
         // Few arguments have the suffix, so the others need no scan of all pods.

@@ -182,7 +182,7 @@ fn caller_finding(
         });
     }
     let (lasting, downtime) = backend_outage(context, caller.backend);
-    let duration = Some(downtime).filter(|_| lasting == Frequency::Never);
+    let duration = (lasting == Frequency::Never).then_some(downtime);
     let outage = Outage { goes_down: Frequency::Always, stays_down: lasting, duration };
     let outage = facts.adjust_backend(context.model, caller.backend, outage);
     let message = describe_outage(&caller.title, outage.stays_down, downtime);

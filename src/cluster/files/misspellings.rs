@@ -7,7 +7,7 @@ use crate::text::suggest::edit_distance;
 /// Returns the kind that an object of an unknown type was probably meant to have.
 pub(super) fn intended_kind(api_version: &str, name: &str) -> Option<Kind> {
     let group = api_version.split_once('/').map_or("", |(group, _)| group);
-    let name = name.strip_suffix("List").unwrap_or(name);
+    let name = name.trim_suffix("List");
     // Older versions of Kubernetes served these.
     if group == "extensions" || name == "ResourceClass" {
         return None;
@@ -25,7 +25,7 @@ pub(super) fn intended_kind(api_version: &str, name: &str) -> Option<Kind> {
 
 /// Add-ons such as the Gateway API have longer names below `k8s.io`.
 fn is_built_in(group: &str) -> bool {
-    !group.strip_suffix(".k8s.io").unwrap_or(group).contains('.')
+    !group.trim_suffix(".k8s.io").contains('.')
 }
 
 fn is_typo(written: &str, name: &str) -> bool {

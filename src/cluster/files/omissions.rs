@@ -188,7 +188,7 @@ pub(super) fn kinds_in_text(text: &str) -> BTreeSet<Kind> {
 
 /// Returns the kind that the `kind` field of an object or of a typed list names.
 pub(super) fn kind_of_field(value: &str) -> Option<Kind> {
-    let value = value.strip_suffix("List").unwrap_or(value);
+    let value = value.trim_suffix("List");
     Kind::ALL.iter().copied().find(|kind| kind.info().kind == value)
 }
 

@@ -283,7 +283,7 @@ fn no_break_space_error(text: &str, start: Position) -> Option<InputError> {
 
 /// Returns whether a line is blank, a comment, a directive or a bare document marker.
 fn is_empty_line(line: &str) -> bool {
-    let line = line.strip_prefix("---").unwrap_or(line).trim_start();
+    let line = line.trim_prefix("---").trim_start();
     line.is_empty() || line.starts_with(['#', '%'])
 }
 

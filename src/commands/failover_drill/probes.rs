@@ -1,7 +1,6 @@
 //! Calls the aggregated APIs and the webhooks for new pods during a drill.
 
 use std::collections::BTreeMap;
-use std::convert::Infallible;
 use std::time::Instant;
 
 use crate::cluster::live::ApiReader;
@@ -83,11 +82,7 @@ impl Probes {
         probes
     }
 
-    pub(super) async fn repeat(
-        &mut self,
-        reader: &ApiReader,
-        kubectl: &KubectlRunner,
-    ) -> Infallible {
+    pub(super) async fn repeat(&mut self, reader: &ApiReader, kubectl: &KubectlRunner) -> ! {
         loop {
             self.send_all(reader, kubectl).await;
             tokio::time::sleep(super::PROBE_INTERVAL).await;

@@ -1,7 +1,6 @@
 //! Measures how long a lease has no leader.
 
 use std::cell::RefCell;
-use std::convert::Infallible;
 use std::time::{Duration, Instant};
 
 use crate::cluster::kinds::Kind;
@@ -28,7 +27,7 @@ pub(super) async fn track(
     original: &Lease,
     started: Instant,
     takeover: &RefCell<Takeover>,
-) -> Infallible {
+) -> ! {
     let from = &original.spec.holder_identity;
     // A leader that exits without releasing the lease remains its holder until another replica
     // takes over, so the gap is measured from the last renewal.

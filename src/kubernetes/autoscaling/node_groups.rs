@@ -54,7 +54,7 @@ pub(super) fn contains(group: &NodeGroup, node: &Node) -> bool {
         (key.contains("group") || key.contains("pool")) && is_named_after(name, value)
     });
     // GKE: `gke-a-1b2c-grp` has `gke-a-1b2c-x7zq`. AKS: `aks-a-123-vmss` has `aks-a-123-vmss000001`.
-    let rest = node.metadata.name.strip_prefix(name.strip_suffix("-grp").unwrap_or(name));
+    let rest = node.metadata.name.strip_prefix(name.trim_suffix("-grp"));
     has_label || rest.is_some_and(|rest| rest.starts_with('-') || name.ends_with("-vmss"))
 }
 

@@ -275,9 +275,7 @@ impl<'a> Quota<'a> {
 fn specifies(container: &Container, resource: &str) -> bool {
     let (part, name) = match resource.strip_prefix("limits.") {
         Some(name) => (&container.resources.limits, name),
-        None => {
-            (&container.resources.requests, resource.strip_prefix("requests.").unwrap_or(resource))
-        }
+        None => (&container.resources.requests, resource.trim_prefix("requests.")),
     };
     part.contains_key(name)
 }

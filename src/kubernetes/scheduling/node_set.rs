@@ -1,30 +1,25 @@
 //! A bitset of nodes.
 
+use std::iter;
+
 use smallvec::SmallVec;
 
 use crate::cluster::ids::NodeId;
 
 /// A set of nodes in a placement, stored as a bitset. In a large cluster most nodes get the same
 /// result for a pod, and listing them individually would dominate the run time.
-#[derive(Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeSet {
     /// One bit per node. The last word is never zero, so that equal sets compare equal.
-    words: SmallVec<[u64; 2]>,
+    words: SmallVec<u64, 2>,
 }
 
 const BITS: usize = u64::BITS as usize;
 
-/// The derived one would copy word by word.
-impl Clone for NodeSet {
-    fn clone(&self) -> Self {
-        Self { words: SmallVec::from_slice(&self.words) }
-    }
-}
-
 impl NodeSet {
     /// Returns the set of the first `count` nodes.
     pub(crate) fn first_n(count: usize) -> Self {
-        let mut words = SmallVec::from_elem(u64::MAX, count / BITS);
+        let mut words: SmallVec<u64, 2> = iter::repeat_n(u64::MAX, count / BITS).collect();
         words.extend((!count.is_multiple_of(BITS)).then(|| (1 << (count % BITS)) - 1));
         Self { words }
     }
@@ -91,7 +86,7 @@ impl NodeSet {
             words[index] |= other[index];
             index += 1;
         }
-        self.words.extend_from_slice(&other[index..]);
+        self.words.extend(&other[index..]);
     }
 
     /// Removes all nodes of another set.

@@ -21,7 +21,7 @@ struct Entry<'a> {
 impl<'a> Entry<'a> {
     fn parse(line: &'a str) -> Option<Self> {
         let trimmed = line.trim_start_matches(' ');
-        let text = trimmed.strip_prefix(COMMENTED_OUT).unwrap_or(trimmed);
+        let text = trimmed.trim_prefix(COMMENTED_OUT);
         let is_commented_out = text.len() < trimmed.len();
         // The user's own comments also start with one `#`.
         let first_word = text.split(' ').next()?;

@@ -130,7 +130,7 @@ fn words(name: &str) -> Vec<String> {
 
 /// Rewards the words of a key that name the workload, and penalizes those that name something else.
 fn score(key: &str, hints: &str) -> i64 {
-    let rate = |word: &String| match word.strip_suffix('s').unwrap_or(word) {
+    let rate = |word: &String| match word.trim_suffix('s') {
         stem if NEUTRAL_WORDS.contains(&stem) => 0,
         stem if hints.contains(stem) => 2,
         _ => -3,
