@@ -22,6 +22,7 @@ pub const HELM3: Tool = Tool(&["helm3"]);
 pub const HELM4: Tool = Tool(&["helm4"]);
 pub const JQ: Tool = Tool(&["jq"]);
 pub const POSTGRES: Tool = Tool(&["postgres"]);
+pub const PYTHON_3_12: Tool = Tool(&["python3.12"]);
 pub const KURED: Tool = Tool(&["kured"]);
 pub const REDIS: Tool = Tool(&["redis-server"]);
 pub const SCRIPT: Tool = Tool(&["script"]);

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::components::cache_root;
+use crate::tools::PYTHON_3_12;
 
 const VERSION: &str = "2.3.0";
 const SHA256: &str = "9d23fc07129dd318fdaea9128bc19ecd2bf8919f4cc930d131dbd8e1e23855ac";
@@ -50,7 +51,9 @@ pub fn ensure_installed() -> Result<PathBuf, String> {
     let lock = File::create(cache.join("lock-gpustack")).map_err(failed)?;
     lock.lock().map_err(failed)?;
     if !venv.join("installed").is_file() {
-        run(&venv, "python3 -m venv .")?;
+        // GPUStack does not run on a newer Python. A virtual environment needs the real path.
+        let python = fs::canonicalize(PYTHON_3_12.path()?).map_err(failed)?;
+        run(&venv, &format!("{} -m venv --clear .", python.display()))?;
         run(&venv, "env bin/pip install uv")?;
         // GPUStack sets no upper bound, and cannot create a model with sqlmodel 0.0.69, which lacks `parse_obj`.
         run(

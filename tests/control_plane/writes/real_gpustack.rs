@@ -16,7 +16,7 @@ use crate::kubelet::node_address;
 use crate::real_chart::journey::{Step, ensure};
 use crate::real_chart::package;
 use crate::terminal::{ExitResult, Interruption, RunningCommand};
-use crate::tools::{self, JQ, POSTGRES};
+use crate::tools::{self, JQ, POSTGRES, PYTHON_3_12};
 use crate::{harness, sample};
 
 use super::models::{self, SKIP_MODELS, count_answering, with_client};
@@ -31,7 +31,7 @@ const EMPTY: &str = "127.0.0.1:8099";
 
 pub fn trial() -> Option<Trial> {
     let run = || harness::run_isolated_trial(&[(VENV_ENV_VAR, &package::ensure_installed()?)]);
-    sample::is_exhaustive().then(|| tools::trial("real-gpustack", &[POSTGRES, JQ], run))
+    sample::is_exhaustive().then(|| tools::trial("real-gpustack", &[POSTGRES, JQ, PYTHON_3_12], run))
 }
 
 pub fn run_trial(venv: &Path, components: &Path) -> Vec<String> {
