@@ -27,7 +27,7 @@ trials! {
 
 const BINARY: &str = env!("CARGO_BIN_EXE_kubectl-gpustack_ha");
 const EXAMPLE: &str = "examples/high-availability.yaml";
-const KREW_VERSION: &str = "v0.4.3";
+const KREW_VERSION: &str = "v0.5.0";
 
 /// An isolated home directory with kubectl on its `PATH`.
 struct Home {
