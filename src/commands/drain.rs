@@ -67,11 +67,11 @@ pub struct DrainArgs {
     pub yes: bool,
 
     /// Apply the preflight's advice, then undo it
-    #[arg(long = "prepare", visible_alias = "restore")]
-    pub restore: bool,
+    #[arg(long)]
+    pub prepare: bool,
 
     /// Only undo what an unfinished run has left
-    #[arg(long, conflicts_with_all = ["restore", "dry_run", "output", "phase"])]
+    #[arg(long, conflicts_with_all = ["prepare", "dry_run", "output", "phase"])]
     pub undo: bool,
 
     /// Stop after this long without progress
@@ -84,7 +84,7 @@ pub struct DrainArgs {
     ///
     /// Give NAMESPACE/MODEL=REPLICAS, and separate several with commas. It waits for up to an hour,
     /// or for --stuck-after.
-    #[arg(long, value_name = "MODELS", value_delimiter = ',', conflicts_with_all = ["nodes", "selector", "restore", "undo", "dry_run", "output"])]
+    #[arg(long, value_name = "MODELS", value_delimiter = ',', conflicts_with_all = ["nodes", "selector", "prepare", "undo", "dry_run", "output"])]
     pub wait_until_loaded: Vec<ModelCount>,
 
     /// Wait this long for a model that cannot be asked
@@ -163,7 +163,7 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
         rbac::print_for_drain(
             "drain",
             &question.request.flags,
-            args.restore || args.undo || args.maintenance.until.is_some(),
+            args.prepare || args.undo || args.maintenance.until.is_some(),
             connection,
         )?;
         return rbac::print_proxy_note();
@@ -214,7 +214,7 @@ pub(crate) async fn run(args: &DrainArgs, connection: &ConnectionFlags) -> Resul
         steps: plan.as_ref().map_or(&[], |plan| &plan.steps),
         plan: plan.as_ref(),
         after_failed_evictions: Some(Ending::Restore),
-        after_success: if args.restore { Ending::Restore } else { Ending::Keep },
+        after_success: if args.prepare { Ending::Restore } else { Ending::Keep },
         wait: args.wait_options(),
     };
     let (report, exit) = job.run(run, current).await;
@@ -230,8 +230,8 @@ fn decide(
     print_leftovers(current);
     let objection = print_summary(document);
     let may_avoid_outage = !args.yes && document.findings.verdict() == Verdict::AtRisk;
-    let is_required = args.restore || objection.is_some();
-    let wants_plan = args.restore || (is_required || may_avoid_outage) && can_prompt();
+    let is_required = args.prepare || objection.is_some();
+    let wants_plan = args.prepare || (is_required || may_avoid_outage) && can_prompt();
     let plan = if wants_plan { ExecutablePlan::find(current) } else { None };
 
     // With `--yes`, the user never gets to confirm the downtime that the remediation leaves.
@@ -276,7 +276,7 @@ fn confirm_drain(
     crate::tell!("\nThe plan, before the drain:");
     plan.preparation_commands().for_each(|line| crate::tell!("  {}", escape_command(&line, false)));
     let down = plan.downtime.iter().map(|down| format!("{down}."));
-    let is_avoided = |effect: &String| args.restore && plan.helm_conflict.as_ref() == Some(effect);
+    let is_avoided = |effect: &String| args.prepare && plan.helm_conflict.as_ref() == Some(effect);
     let effects = plan.side_effects.iter().filter(|effect| !is_avoided(effect));
     let effects = effects.map(|effect| with_period(&capitalize_clause(effect)));
     let permanent = describe_permanent_losses(&current.document).into_iter();

@@ -18,7 +18,6 @@ use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::commands::reading::webhooks::{self, ProbeScope};
 use crate::document::accepted::AcceptRule;
-use crate::document::codes::Code;
 use crate::document::drained_by::DrainedBy;
 use crate::document::drainer_run::DrainerRun;
 use crate::document::each::PerNodePreflights;
@@ -81,11 +80,6 @@ pub struct DrainPreflightArgs {
     /// Show what goes down in each namespace
     #[arg(long, conflicts_with = "each")]
     pub by_namespace: bool,
-
-    /// Omit the notes that the script of drain-plan causes itself
-    // It cordons the nodes first, and accepts the findings of all its steps.
-    #[arg(long, hide = true)]
-    pub in_plan: bool,
 
     /// kubectl drain's flags.
     #[command(flatten)]
@@ -261,10 +255,6 @@ impl ReadOnlyCommand for DrainPreflightArgs {
         }
     }
 
-    fn expects_unmatched_accepts(&self) -> bool {
-        self.in_plan
-    }
-
     fn max_downtime(&self) -> Option<Duration> {
         self.downtime.max_downtime
     }
@@ -422,10 +412,6 @@ impl ReadOnlyCommand for DrainPreflightArgs {
             }
             document.other_drainers =
                 drainer_flag::predict_other_drainers(snapshot, installations, &request, self.by);
-            if self.in_plan {
-                document.cordoned.clear();
-                document.findings.retain(|finding| finding.code != Code::NodeAlreadyCordoned);
-            }
             let (verdict, document) = (document.findings.verdict(), Box::new(document));
             match self.by_namespace {
                 true => (PreflightOutput::Namespaces(document), verdict),

@@ -175,7 +175,7 @@ impl AdviceTrial<'_> {
         }
     }
 
-    /// Checks that `drain --restore` runs the same plan, and undoes everything but the cordon.
+    /// Checks that `drain --prepare` runs the same plan, and undoes everything but the cordon.
     fn check_drain_restore(
         &self,
         plan: &Value,
@@ -195,18 +195,18 @@ impl AdviceTrial<'_> {
         if is_manual || !certain || is_unsafe || str_at(plan, "/drainCommand").contains("&&") {
             return;
         }
-        let output = self.run_plugin("drain", &["--yes", "--restore", "--stuck-after=60s"]);
+        let output = self.run_plugin("drain", &["--yes", "--prepare", "--stuck-after=60s"]);
         let stderr = String::from_utf8_lossy(&output.stderr);
         println!("{stderr}\n{}", String::from_utf8_lossy(&output.stdout));
         if output.status.code() != Some(0) {
-            problems.push(format!("drain --restore: {}: {stderr}", output.status));
+            problems.push(format!("drain --prepare: {}: {stderr}", output.status));
         }
         if let Err(why) =
             self.run_commands(strings(&plan["after"]).filter(|line| line.contains(" uncordon ")))
         {
             problems.push(format!("uncordon: {why}"));
         }
-        self.check_specs_restored(specs, "drain --restore", problems);
+        self.check_specs_restored(specs, "drain --prepare", problems);
     }
 
     fn run_plugin(&self, command: &str, more: &[&str]) -> std::process::Output {

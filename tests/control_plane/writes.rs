@@ -1,5 +1,5 @@
 //! Runs `drain`, `failover-drill` and the scripts while somebody else changes the cluster. They all
-//! have only the role that the first release prints for `drain --restore`.
+//! have only the role that the first release prints for `drain --prepare`.
 
 mod connections;
 mod daemons;

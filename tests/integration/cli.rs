@@ -1451,7 +1451,7 @@ fn commands_that_drain_print_their_role() {
         assert!(role.contains("pods/eviction") && role.contains("patch"), "{role}");
         assert!(!role.contains("deployments/scale"), "{role}");
     }
-    let role = assert_output(&run(&["drain", "--restore", "--explain-rbac"]), 0);
+    let role = assert_output(&run(&["drain", "--prepare", "--explain-rbac"]), 0);
     assert!(role.contains("deployments/scale"), "{role}");
 }
 

@@ -63,14 +63,3 @@ fn no_headers_prints_only_rows() {
         assert!(verdict.starts_with(char::is_uppercase), "{view}: {verdict}");
     }
 }
-
-#[test]
-fn the_parser_accepts_new_and_older_spellings() {
-    for line in ["explain by-design", "drain n1 --prepare", "drain n1 --restore"] {
-        let words = std::iter::once("plugin").chain(line.split(' '));
-        assert!(
-            gpustack_ha::cli::help::build_command().try_get_matches_from(words).is_ok(),
-            "{line}"
-        );
-    }
-}

@@ -102,11 +102,6 @@ pub trait ReadOnlyCommand {
         None
     }
 
-    /// Returns whether an `--accept` that matches no finding is no mistake.
-    fn expects_unmatched_accepts(&self) -> bool {
-        false
-    }
-
     /// Returns whether the command fails without a GPUStack installation.
     fn needs_install(&self) -> bool {
         false
@@ -270,9 +265,7 @@ pub async fn run<C: ReadOnlyCommand>(
         }
         None => output::print_with(&document, flags.output, &options)?,
     }
-    if !command.expects_unmatched_accepts() {
-        output::warn_unmatched_accepts(flags.accept, &document);
-    }
+    output::warn_unmatched_accepts(flags.accept, &document);
     Ok(exit)
 }
 

@@ -1,5 +1,5 @@
-//! Runs one step for a script of `drain-preflight`, or for an older one of `drain-plan`. Users store
-//! those scripts, so these flags are stable, although they are hidden.
+//! Runs one step for a script of `drain-preflight`. Users store those scripts, so these flags are
+//! stable, although they are hidden.
 
 use std::io::{self, Write};
 
@@ -14,7 +14,7 @@ use crate::commands::execution::journal::{CordonRule, Ending};
 use crate::commands::execution::{log_progress, print_report};
 use crate::document::accepted::{AcceptRule, Target};
 use crate::document::finding::Verdict;
-use crate::document::object_change::{Field, ObjectChange, PlanObject, is_name};
+use crate::document::object_change::is_name;
 use crate::document::preparation::PreparationStep;
 
 use super::job::Job;
@@ -40,15 +40,7 @@ pub(super) struct ScriptFlags {
 
     /// A step of the preparation, as JSON
     #[arg(long = "step", hide = true, requires = "phase", value_parser = parse_step)]
-    prepare: Vec<PreparationStep>,
-
-    /// A Deployment to scale up, as NAMESPACE/NAME/FROM:TO
-    #[arg(long, hide = true, requires = "phase", value_parser = parse_scale_up)]
-    scale_up: Vec<[PreparationStep; 2]>,
-
-    /// A Deployment to restart, as NAMESPACE/NAME/
-    #[arg(long, hide = true, requires = "phase", value_parser = parse_restart)]
-    restart: Vec<[PreparationStep; 2]>,
+    steps: Vec<PreparationStep>,
 
     /// A finding that the plan has announced
     #[arg(long, hide = true, requires = "phase", value_parser = parse_expected)]
@@ -92,8 +84,6 @@ pub(super) enum Phase {
     Uncordon,
     /// Leave the cordon and the changes to the user
     Keep,
-    /// Undo the changes
-    Stop,
     /// Undo the changes, and lift the cordon
     Undo,
 }
@@ -125,7 +115,6 @@ pub(super) async fn run(args: &DrainArgs, question: Question, phase: Phase) -> R
         Phase::Wait => return models::wait(args, &question.connection).await,
         Phase::Uncordon => Ending::Uncordon,
         Phase::Keep => Ending::Keep,
-        Phase::Stop => Ending::Stop,
         Phase::Undo => Ending::Revert,
     };
     undo::run(args, &question.connection, args.script.run.clone(), ending).await
@@ -150,12 +139,7 @@ async fn run_job(args: &DrainArgs, question: Question, phase: Phase) -> Result<u
             flags.tolerate.unwrap_or(Verdict::Safe),
         ),
         announced_outages: flags.announced_outages(),
-        steps: &[
-            flags.prepare.clone(),
-            changes_then_waits(&flags.scale_up),
-            changes_then_waits(&flags.restart),
-        ]
-        .concat(),
+        steps: &flags.steps,
         plan: None,
         after_failed_evictions: (phase == Phase::Evict).then_some(Ending::Stop),
         after_success: Ending::Pause,
@@ -169,18 +153,6 @@ async fn run_job(args: &DrainArgs, question: Question, phase: Phase) -> Result<u
     Ok(0)
 }
 
-/// Orders pairs of a change and its wait, so that all new pods start together. A Deployment with
-/// several pods on the nodes is listed for each.
-fn changes_then_waits(pairs: &[[PreparationStep; 2]]) -> Vec<PreparationStep> {
-    let mut steps = Vec::new();
-    for step in pairs.iter().map(|[change, _]| change).chain(pairs.iter().map(|[_, wait]| wait)) {
-        if !steps.contains(step) {
-            steps.push(step.clone());
-        }
-    }
-    steps
-}
-
 pub(super) const NOT_FROM_A_SCRIPT: &str = "no script has this value; plan again";
 
 fn parse_run(text: &str) -> Result<String, &'static str> {
@@ -189,36 +161,6 @@ fn parse_run(text: &str) -> Result<String, &'static str> {
 
 fn parse_step(text: &str) -> Result<PreparationStep, &'static str> {
     serde_json::from_str(text).ok().filter(PreparationStep::can_be_undone).ok_or(NOT_FROM_A_SCRIPT)
-}
-
-/// Splits `NAMESPACE/NAME/REST`.
-fn split_entry(text: &str) -> Option<(PlanObject, &str)> {
-    let (namespace, rest) = text.split_once('/')?;
-    let (name, rest) = rest.split_once('/')?;
-    Some((PlanObject::parse("deployment", namespace, name)?, rest))
-}
-
-fn parse_scale_up(text: &str) -> Result<[PreparationStep; 2], &'static str> {
-    let (object, counts) = split_entry(text).ok_or(NOT_FROM_A_SCRIPT)?;
-    let (from, to) = counts.split_once(':').ok_or(NOT_FROM_A_SCRIPT)?;
-    let [Ok(from), Ok(replicas)] = [from, to].map(str::parse::<i64>) else {
-        return Err(NOT_FROM_A_SCRIPT);
-    };
-    let change = PreparationStep::Change(ObjectChange::of_field(
-        object.clone(),
-        Field::Replicas,
-        from,
-        replicas,
-    ));
-    change
-        .can_be_undone()
-        .then_some([change, PreparationStep::AwaitReady { object, replicas }])
-        .ok_or(NOT_FROM_A_SCRIPT)
-}
-
-fn parse_restart(text: &str) -> Result<[PreparationStep; 2], &'static str> {
-    let (object, _) = split_entry(text).ok_or(NOT_FROM_A_SCRIPT)?;
-    Ok([PreparationStep::Restart(object.clone()), PreparationStep::AwaitRollout(object)])
 }
 
 /// Unlike `--accept`, it also takes `not-assessed`, because a plan may hold only under a condition.
@@ -232,24 +174,4 @@ pub(super) fn parse_expected(text: &str) -> Result<AcceptRule, String> {
 fn parse_verdict(text: &str) -> Result<Verdict, &'static str> {
     let all = [Verdict::Safe, Verdict::AtRisk, Verdict::Unknown, Verdict::Unsafe];
     all.into_iter().find(|verdict| verdict.as_str() == text).ok_or(NOT_FROM_A_SCRIPT)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn each_deployment_is_changed_once_and_before_any_wait() {
-        let pairs = ["app/web/2:3", "app/shop/2:3", "app/web/2:3"]
-            .map(|entry| parse_scale_up(entry).unwrap());
-        let [[web, web_ready], [shop, shop_ready], _] = pairs.clone();
-        assert_eq!(changes_then_waits(&pairs), [web, shop, web_ready, shop_ready]);
-    }
-
-    #[test]
-    fn an_entry_that_no_plan_has_is_rejected() {
-        for entry in ["app/web", "app/web/3", "app/web/3:0", "app/--all/2:3"] {
-            assert!(parse_scale_up(entry).is_err(), "{entry}");
-        }
-    }
 }

@@ -33,7 +33,7 @@ pub const SCENARIOS: &[Scenario] = &[
     ("guard-interrupt", "web:ab! db:ab!", guard_interrupt),
 ];
 
-const RESTORE: &str = "drain a --restore --yes";
+const RESTORE: &str = "drain a --prepare --yes";
 pub const WEB: &str = "deployments/web";
 
 /// Leaves a workload with only its pod on a.
@@ -242,7 +242,7 @@ fn killed_with_uncordon(scene: &Scene<'_>) -> Step {
     until("its pod", || scene.ready("solo") == 1)?;
 
     scene.kubelets.hold_stops(true);
-    let mut run = scene.at_prompt("drain a --restore")?;
+    let mut run = scene.at_prompt("drain a --prepare")?;
     run.press("y\n");
     scene.until_evicted("etcd")?;
     run.child.kill().expect("the plugin");
@@ -357,7 +357,7 @@ fn guard_restore(scene: &Scene<'_>) -> Step {
 
 fn guard_interrupt(scene: &Scene<'_>) -> Step {
     scene.kubelets.hold_stops(true);
-    let mut run = scene.at_prompt("drain a --restore")?;
+    let mut run = scene.at_prompt("drain a --prepare")?;
     scene.admin("kubectl label deployment/web pdb/db node/a team=one")?;
     run.press("y\n");
     scene.until_evicted("db")?;

@@ -1,4 +1,4 @@
-//! Kills `drain --restore` after each of its writes, and pastes the undo that `stuck` prints.
+//! Kills `drain --prepare` after each of its writes, and pastes the undo that `stuck` prints.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -65,7 +65,7 @@ pub fn run(scene: &Scene<'_>, seed: u64) -> Step {
         let before = specs(scene)?;
 
         let result = finish(scene.start(&format!(
-            "{killing} KILL_AFTER={writes} kubectl-gpustack_ha drain a --restore --yes"
+            "{killing} KILL_AFTER={writes} kubectl-gpustack_ha drain a --prepare --yes"
         )));
         result.expect(137, "")?;
 

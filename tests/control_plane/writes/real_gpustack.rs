@@ -31,7 +31,8 @@ const EMPTY: &str = "127.0.0.1:8099";
 
 pub fn trial() -> Option<Trial> {
     let run = || harness::run_isolated_trial(&[(VENV_ENV_VAR, &package::ensure_installed()?)]);
-    sample::is_exhaustive().then(|| tools::trial("real-gpustack", &[POSTGRES, JQ, PYTHON_3_12], run))
+    sample::is_exhaustive()
+        .then(|| tools::trial("real-gpustack", &[POSTGRES, JQ, PYTHON_3_12], run))
 }
 
 pub fn run_trial(venv: &Path, components: &Path) -> Vec<String> {

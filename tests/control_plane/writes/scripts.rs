@@ -20,8 +20,8 @@ pub const SCENARIOS: &[Scenario] = &[
     ("script-new-node", "web:aa", script_new_node),
     ("script-without-steps", "db:a!", script_without_steps),
     ("script-one-by-one", "web:ab!", script_one_by_one),
-    ("script-of-the-first-release", "web:aa", script_of_the_first_release),
-    ("script-with-phases", "web:aa solo:a", script_with_phases),
+    ("script-released-plan", "web:aa", script_released_plan),
+    ("script-released-preflight", "web:aa", script_released_preflight),
     ("guard-resume", "web:ab", guard_resume),
 ];
 
@@ -99,8 +99,10 @@ fn script_other_kinds(scene: &Scene<'_>) -> Step {
     let change = |resource, field| json!({"change": {"resource": resource, "namespace": "default", "name": "web", "fields": [field]}});
     let job = change("job", json!({"field": "suspend", "from": false, "to": true}));
     let rollout = change("rollout", json!({"field": "replicas", "from": 2, "to": 3}));
+    let solo = json!({"resource": "deployment", "namespace": "default", "name": "solo"});
+    let (restart, wait) = (json!({"restart": solo}), json!({"awaitRollout": solo}));
     scene.kubelets.hold_starts(true);
-    let mut run = scene.plugin(&format!("drain a --yes --phase=prepare --run=2 --was-cordoned=a --tolerate=unsafe --prepare='{job}' --prepare='{rollout}' --restart=default/solo/"));
+    let mut run = scene.plugin(&format!("drain a --yes --phase=prepare --run=2 --was-cordoned=a --tolerate=unsafe --prepare='{job}' --prepare='{rollout}' --prepare='{restart}' --prepare='{wait}'"));
     until_printed(&run, "waiting for deployment")?;
     run.child.kill().expect("the plugin");
     let result = finish(run);
@@ -172,15 +174,16 @@ fn script_one_by_one(scene: &Scene<'_>) -> Step {
     expect_finished(scene, 2)
 }
 
-fn script_of_the_first_release(scene: &Scene<'_>) -> Step {
-    finish(scene.start("sh released/plan.sh")).expect(0, "web scaled")?;
+/// Commit e2090082 wrote the scripts in `released/`. They call the hidden flags of `drain`.
+fn script_released_plan(scene: &Scene<'_>) -> Step {
+    finish(scene.start("sh released/plan.sh")).expect(0, "DONE")?;
     expect_finished(scene, 2)
 }
 
-/// Commit 71ec5311 wrote this script, which calls the hidden flags of `drain`.
-fn script_with_phases(scene: &Scene<'_>) -> Step {
-    finish(scene.start("sh released/phases.sh")).expect(0, "undid replicas=3")?;
-    expect_finished(scene, 2)
+fn script_released_preflight(scene: &Scene<'_>) -> Step {
+    finish(scene.start("sh released/preflight.sh")).expect(0, "node/a drained")?;
+    scene.expect_spec(WEB, "replicas", 3)?;
+    scene.expect_no_trace()
 }
 
 fn guard_resume(scene: &Scene<'_>) -> Step {

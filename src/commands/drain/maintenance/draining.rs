@@ -135,7 +135,7 @@ impl Runner<'_> {
         self.check_etcd(current).await?;
 
         let unprepared = agreement.check(&current.document).map(|()| Vec::new());
-        let Some((steps, prepared)) = plan_preparation(current, self.args.restore) else {
+        let Some((steps, prepared)) = plan_preparation(current, self.args.prepare) else {
             return unprepared;
         };
         match agreement.check(&prepared) {

@@ -116,7 +116,7 @@ pub(super) async fn print_plan(
 
     let progress = ProgressLine::new("planning the drains", Instant::now());
     let max_nodes = args.maintenance.max_unavailable.unwrap_or(1);
-    let mut plan = drain_plan::assess(&snapshot, &request, max_nodes, args.restore);
+    let mut plan = drain_plan::assess(&snapshot, &request, max_nodes, args.prepare);
     plan.rerun = suggest_flags(args, &plan, &snapshot, request.clone());
     let installations = install::find(&snapshot, None, request.namespace.as_deref());
     proposed::advise_on_plan(
@@ -146,10 +146,10 @@ fn suggest_flags(
             "--pod-selector, so that the drains skip the models, and only the work stops them",
         );
         request.flags.pod_selector = selectors::parse(NON_GPUSTACK_SELECTOR).ok();
-        blocked = drain_plan::assess(snapshot, &request, 1, args.restore).blocked.len();
+        blocked = drain_plan::assess(snapshot, &request, 1, args.prepare).blocked.len();
     }
     if blocked > 0
-        && !args.restore
+        && !args.prepare
         && drain_plan::assess(snapshot, &request, 1, true).blocked.len() < blocked
     {
         flags.push("--prepare".to_owned());
