@@ -69,9 +69,7 @@ impl AcceptRule {
         let mut objects = std::iter::once(&finding.object).chain(&finding.aliases);
         match self {
             Self::Code { code, target } => {
-                let has_code = finding.code == *code
-                    || *code == Code::WorkloadDown && finding.repeats_outage();
-                has_code && objects.any(|object| target.covers(object))
+                finding.code == *code && objects.any(|object| target.covers(object))
             }
             Self::ByDesign => finding.cause == Some(Cause::WorkerRollout),
         }

@@ -377,12 +377,6 @@ impl Finding {
         self.origin.as_ref().is_some_and(|origin| origin.is_isolated)
     }
 
-    /// Returns whether it is the `replicas-not-ready` that accompanies a `workload-down`. Programs
-    /// that know only the older code still find it.
-    pub(crate) fn repeats_outage(&self) -> bool {
-        self.code == Code::ReplicasNotReady && self.is_present() && !self.stays_up
-    }
-
     /// Returns the names of the objects that it is about.
     pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
         let origins = self.origin.iter();

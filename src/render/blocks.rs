@@ -176,9 +176,8 @@ impl<'a> Answer<'a> {
         }
 
         for finding in self.findings_without_risk() {
-            let is_named = finding.severity > Severity::Info
-                || finding.is_present() && !finding.repeats_outage()
-                || is_shown(finding);
+            let is_named =
+                finding.severity > Severity::Info || finding.is_present() || is_shown(finding);
             if wide || is_named {
                 blocks.push(finding_block(finding, fixes, self.options));
             }

@@ -68,7 +68,8 @@ cases:
     ask: [placement, -n, released, --accept=workload-down, --accept=rollout-stalls]
     verdict: safe
     exit: 0
-    findings: [workload-down, replicas-not-ready]
+    findings: [workload-down]
+    absent: [replicas-not-ready]
   the audit grades an application at-risk:
     ask: [audit, -n, stuck]
     verdict: at-risk

@@ -25,7 +25,7 @@ cases:
     ask: [placement, -n, starting]
     verdict: at-risk
     exit: 0
-    findings: [replicas-not-ready, webhook-down: at-risk]
+    findings: [workload-down: at-risk, webhook-down: at-risk]
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration

@@ -18,7 +18,7 @@ cases:
     ask: [placement]
     verdict: unsafe
     exit: 0
-    findings: [webhook-down: unsafe, replicas-not-ready: at-risk]
+    findings: [webhook-down: unsafe, workload-down: unsafe]
     opens: [rejects new pods, kueue-controller-manager crash-loops]
     shows: [kubectl logs kueue-controller-manager-1-0]
   a pod that the webhook rejects has the same cause:

@@ -158,7 +158,7 @@ cases:
     ask: [placement, -n, broken]
     verdict: unsafe
     exit: 0
-    findings: [replicas-not-ready: at-risk]
+    findings: [workload-down: unsafe]
     absent: [below-ha-replicas]
     document:
       /components/0/ready: 0

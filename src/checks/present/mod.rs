@@ -45,7 +45,7 @@ pub(crate) fn findings(
 ) -> Vec<Finding> {
     let facts = ClusterFacts::new(snapshot, install, kubectl, true);
     let mut findings = standing::run_checks(Topic::Present, &facts);
-    findings.retain(|finding| finding.is_present() && !finding.repeats_outage());
+    findings.retain(Finding::is_present);
     findings
 }
 

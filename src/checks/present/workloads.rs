@@ -100,8 +100,7 @@ pub(crate) fn check_single_pods(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         let should_serve = owner != Some(&WorkloadKind::Job) && !pod.is_finished();
         if should_serve && facts.node_of(pod).is_some_and(|node| node.is_ready()) {
             findings.extend(restarts::report(&state));
-            let outage =
-                report(&state, false).into_iter().find(|finding| !finding.repeats_outage());
+            let outage = report(&state, false);
             // It may have peers, as a member of the control plane does.
             findings
                 .extend(outage.map(|finding| Finding { severity: Severity::AtRisk, ..finding }));
@@ -171,55 +170,46 @@ pub(crate) fn explain_missing_standby(
 }
 
 /// Pods that are only starting are reported if the workload `has_replica_count`.
-fn report(state: &WorkloadState<'_, '_>, has_replica_count: bool) -> Vec<Finding> {
+fn report(state: &WorkloadState<'_, '_>, has_replica_count: bool) -> Option<Finding> {
     let WorkloadPods { key, ready, desired, .. } = &state.workload;
     // An application at 0 replicas was turned off on purpose. `backends` checks its callers.
     if *desired == 0 && !(has_replica_count && state.is_part_of_gpustack()) {
-        return Vec::new();
+        return None;
     }
-    let Some(cause) = state.cause() else { return Vec::new() };
+    let cause = state.cause()?;
 
     let message = if ready < desired {
         format!("{} is {ready}/{desired} Ready", key.name)
     } else {
         state.describe_stall()
     };
-    let mut degraded = describe(state, Code::ReplicasNotReady, Severity::AtRisk, message);
+    let degraded = describe(state, Code::ReplicasNotReady, Severity::AtRisk, message);
     if !cause.is_stuck {
         let is_expected = !has_replica_count
             || ready >= desired
             || state.ready_leader().is_some_and(|election| election.is_known);
         if is_expected {
-            return Vec::new();
+            return None;
         }
         // The outage is a fact, and nothing shows that it ends.
         if cause.is_undated && *ready == 0 && !state.is_partly_read() {
             let message = format!("{} has no Ready pod", key.name);
             let severity = outage_severity(state, &cause).min(Severity::AtRisk);
             let down = describe(state, Code::WorkloadDown, severity, message);
-            return [down, degraded]
-                .map(|finding| cause.link(finding, slice::from_ref(key)))
-                .into();
+            return Some(cause.link(down, slice::from_ref(key)));
         }
-        return vec![degraded.with_remedy(cause.advice)];
+        return Some(degraded.with_remedy(cause.advice));
     }
 
-    let mut findings = Vec::new();
-    degraded.stays_up = *ready > 0 || state.is_partly_read();
-    if !degraded.stays_up {
-        let severity = outage_severity(state, &cause);
-        degraded.severity = severity.min(Severity::AtRisk);
-        findings.push(describe(
-            state,
-            Code::WorkloadDown,
-            severity,
-            format!("{} is down", key.name),
-        ));
-    }
-    if *desired > 0 {
-        findings.push(degraded);
-    }
-    findings.into_iter().map(|finding| cause.explain(finding, slice::from_ref(key))).collect()
+    let finding = if *ready == 0 && !state.is_partly_read() {
+        let message = format!("{} is down", key.name);
+        describe(state, Code::WorkloadDown, outage_severity(state, &cause), message)
+    } else if *desired > 0 {
+        Finding { stays_up: true, ..degraded }
+    } else {
+        return None;
+    };
+    Some(cause.explain(finding, slice::from_ref(key)))
 }
 
 fn outage_severity(state: &WorkloadState<'_, '_>, cause: &RootCause) -> Severity {

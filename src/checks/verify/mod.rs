@@ -216,7 +216,7 @@ fn allowed_evictions(view: &BudgetView) -> BTreeMap<String, i64> {
 fn put_faults_first(checks: &mut Vec<VerifyCheck>, findings: &[Finding]) {
     let faults =
         findings.iter().filter(|finding| finding.is_present() && finding.affects_verdict());
-    let mut faults: Vec<&Finding> = faults.filter(|finding| !finding.repeats_outage()).collect();
+    let mut faults: Vec<&Finding> = faults.collect();
     faults.sort_by_key(|finding| finding.code != Code::NodeNotReady);
 
     let mut first = Vec::new();
@@ -311,9 +311,9 @@ fn build_checklist_row<'f>(
     fallback: Result<String, String>,
     findings: impl Iterator<Item = &'f Finding>,
 ) -> VerifyCheck {
-    let worst = findings.filter(|finding| codes.contains(&finding.code)).max_by_key(|finding| {
-        (finding.affects_verdict(), finding.severity, !finding.repeats_outage())
-    });
+    let worst = findings
+        .filter(|finding| codes.contains(&finding.code))
+        .max_by_key(|finding| (finding.affects_verdict(), finding.severity));
     let (state, evidence) = match (worst, fallback) {
         (Some(finding), Err(why)) if finding.accepted => ("unknown", why),
         (Some(finding), _) => (status_label(finding), finding.message.clone()),
