@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::text::width;
+use crate::text::{is_printable, width};
 
 use super::hint::Hint;
 use super::position::Position;
@@ -123,13 +123,6 @@ impl fmt::Display for InputError {
         }
         Ok(())
     }
-}
-
-/// Returns whether a character is safe to print: not a control character, a bidirectional control
-/// or a byte order mark.
-fn is_printable(character: char) -> bool {
-    !character.is_control()
-        && !matches!(character, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 
 /// Truncates and sanitizes untrusted text for printing on one line.

@@ -36,6 +36,7 @@ pub(crate) mod host_ports;
 pub(crate) mod inference_pools;
 pub(crate) mod label_index;
 pub mod leases;
+pub(crate) mod names;
 pub(crate) mod new_pod;
 pub(crate) mod node_lifecycle;
 pub(crate) mod node_plugins;

@@ -1,6 +1,7 @@
 //! Label selectors and node selectors (`k8s.io/apimachinery/pkg/labels/selector.go`,
 //! `k8s.io/component-helpers/scheduling/corev1/nodeaffinity/nodeaffinity.go`).
 
+use super::names::{is_label_value, is_qualified_name};
 use crate::cluster::objects::{
     LabelSelector, Node, NodeAffinity, NodeSelector, NodeSelectorTerm, PodSpec, SelectorOperator,
     SelectorRequirement, StringMap,
@@ -271,47 +272,12 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// Validates a label key, which is a name with an optional DNS subdomain prefix and `/`
-/// (`k8s.io/apimachinery/pkg/api/validate/content/kube.go`).
 fn check_key(key: &str) -> Result<(), String> {
-    let (prefix, name) = match key.split_once('/') {
-        Some((prefix, name)) => (Some(prefix), name),
-        None => (None, key),
-    };
-    if !name.is_empty() && is_name(name) && prefix.is_none_or(is_dns_subdomain) {
-        Ok(())
-    } else {
-        Err(format!("`{key}` is not a label key"))
-    }
-}
-
-fn is_dns_subdomain(text: &str) -> bool {
-    text.len() <= 253
-        && text.split('.').all(|part| {
-            !part.is_empty()
-                && !part.starts_with('-')
-                && !part.ends_with('-')
-                && part
-                    .bytes()
-                    .all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-')
-        })
+    is_qualified_name(key).ok_or_else(|| format!("`{key}` is not a label key"))
 }
 
 fn check_value(value: &str) -> Result<(), String> {
-    if value.is_empty() || is_name(value) {
-        Ok(())
-    } else {
-        Err(format!("`{value}` is not a label value"))
-    }
-}
-
-fn is_name(text: &str) -> bool {
-    text.len() <= 63
-        && text.starts_with(|character: char| character.is_ascii_alphanumeric())
-        && text.ends_with(|character: char| character.is_ascii_alphanumeric())
-        && text
-            .bytes()
-            .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.'))
+    is_label_value(value).ok_or_else(|| format!("`{value}` is not a label value"))
 }
 
 /// Returns whether a node matches the node selector and the required node affinity of a pod.

@@ -9,7 +9,7 @@ use crate::checks::change::secrets::entries;
 use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause};
 use crate::simulation::apply::edit::str_or_empty;
 
-use super::validation::{is_label_value, is_qualified_name, is_subdomain};
+use crate::kubernetes::names::{is_label_value, is_qualified_name, is_subdomain};
 
 const MAX_BYTES: usize = 1 << 20;
 

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::{LabelSelector, StringMap, from_json};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::names::{is_label_value, is_qualified_name, is_subdomain};
 use crate::kubernetes::selectors;
 use crate::simulation::apply::normalize::{normalize_spec, parse_quantity};
 
@@ -599,29 +600,4 @@ impl Validator {
             self.check_selector(&constraint["labelSelector"]);
         }
     }
-}
-
-/// Returns whether a text is a valid key of a label, an annotation or a taint.
-pub(super) fn is_qualified_name(key: &str) -> bool {
-    let (prefix, name) =
-        key.split_once('/').map_or((None, key), |(prefix, name)| (Some(prefix), name));
-    prefix.is_none_or(is_subdomain) && !name.is_empty() && is_label_value(name)
-}
-
-pub(super) fn is_label_value(value: &str) -> bool {
-    const PUNCTUATION: [char; 3] = ['-', '_', '.'];
-    value.len() <= 63
-        && value.trim_matches(PUNCTUATION) == value
-        && value.chars().all(|it| it.is_ascii_alphanumeric() || PUNCTUATION.contains(&it))
-}
-
-pub(super) fn is_subdomain(name: &str) -> bool {
-    name.len() <= 253
-        && name.split('.').all(|label| {
-            !label.is_empty()
-                && label.trim_matches('-') == label
-                && label
-                    .chars()
-                    .all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || it == '-')
-        })
 }

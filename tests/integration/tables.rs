@@ -146,8 +146,9 @@ fn every_public_report_has_the_verdict_of_its_state() {
 }
 
 /// Files under `src/kubernetes` that hold no rule.
-const NO_RULES: [&str; 15] = [
+const NO_RULES: [&str; 16] = [
     "src/kubernetes/mod.rs",
+    "src/kubernetes/names.rs",
     "src/kubernetes/cache.rs",
     "src/kubernetes/label_index.rs",
     "src/kubernetes/testing.rs",

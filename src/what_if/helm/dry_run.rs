@@ -13,8 +13,8 @@ use crate::cluster::change_lookups::{HelmUpgrade, UncheckedPart};
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::connect::sanitize;
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::names::{is_label_value, is_qualified_name};
 use crate::simulation::apply::edit::array_items;
-use crate::what_if::validation::{is_label_value, is_qualified_name};
 
 use super::command::HelmCommand;
 use super::mask::mask;

@@ -3,8 +3,9 @@
 use serde_json::{Map, Value, json};
 
 use crate::cluster::kinds::Kind;
+use crate::kubernetes::names::is_qualified_name;
 use crate::simulation::apply::edit::{ObjectEdit, array_items};
-use crate::what_if::validation::{TAINT_EFFECTS, is_qualified_name};
+use crate::what_if::validation::TAINT_EFFECTS;
 
 use super::args::{ObjectArgs, PairArgs};
 use super::targets::TargetResolver;
