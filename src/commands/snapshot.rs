@@ -1,11 +1,12 @@
 //! `snapshot`: saves every object that the commands read to one file.
 
-use std::fs::{self, File, OpenOptions};
+use std::fs;
 use std::io::{self, BufWriter};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use clap::Args;
+use tempfile::NamedTempFile;
 
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::files;
@@ -132,32 +133,13 @@ fn report_unread(snapshot: &Snapshot) {
     }
 }
 
-/// Writes the snapshot atomically, through a temporary file in the same directory.
+/// Writes the snapshot atomically, to a file that only its owner can access.
 fn write_atomically(path: &Path, snapshot: &Snapshot) -> io::Result<()> {
-    let mut name = std::ffi::OsString::from(".");
-    name.push(path.file_name().ok_or(io::ErrorKind::InvalidInput)?);
-    name.push(format!(".{}.tmp", std::process::id()));
-    let temp_path = path.with_file_name(name);
-    let file = create_private_file(&temp_path)?;
-    let written = write_snapshot(file, snapshot).and_then(|()| fs::rename(&temp_path, path));
-    if written.is_err() {
-        // Ignore cleanup errors so that the original error is returned.
-        let _ = fs::remove_file(&temp_path);
-    }
-    written
-}
-
-fn write_snapshot(file: File, snapshot: &Snapshot) -> io::Result<()> {
-    let mut out = BufWriter::new(file);
+    let folder = path.parent().ok_or(io::ErrorKind::InvalidInput)?;
+    let mut out = BufWriter::new(NamedTempFile::new_in(folder)?);
     files::write(snapshot, &mut out)?;
-    out.into_inner().map_err(io::IntoInnerError::into_error)?.sync_all()
-}
-
-/// Creates a new file that only its owner can access.
-fn create_private_file(path: &Path) -> io::Result<File> {
-    let mut options = OpenOptions::new();
-    options.write(true).create_new(true);
-    #[cfg(unix)]
-    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    options.open(path)
+    let file = out.into_inner()?;
+    file.as_file().sync_all()?;
+    file.persist(path)?;
+    Ok(())
 }

@@ -5,31 +5,23 @@ use std::time::Duration;
 /// Parses a Go duration such as `1m30s` or `1.5h`. Returns `None` if it is invalid, negative or
 /// overflows.
 pub(crate) fn parse_go_duration(text: &str) -> Option<Duration> {
-    let mut rest = text.strip_prefix('+').unwrap_or(text);
-    if rest == "0" {
-        return Some(Duration::ZERO);
+    let parsed: kube::core::Duration = text.parse().ok()?;
+    // Unlike Go, kube reads a missing number as zero.
+    let has_number = text.contains(|character: char| character.is_ascii_digit());
+    (has_number && !parsed.is_negative()).then(|| parsed.into())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parses_only_what_can_be_waited_for() {
+        for (text, millis) in [("0", 0), ("+1m30s", 90_000), ("1.5h", 5_400_000), ("20ms", 20)] {
+            assert_eq!(parse_go_duration(text), Some(Duration::from_millis(millis)), "{text}");
+        }
+        for text in ["", "+", "-", "-1s", "1m-5s", "5", "s", "1d", "1 s", "99999999999999999999h"] {
+            assert_eq!(parse_go_duration(text), None, "{text}");
+        }
     }
-    let mut total = Duration::ZERO;
-    while {
-        let digits =
-            rest.find(|character: char| !character.is_ascii_digit() && character != '.')?;
-        let number: f64 = rest[..digits].parse().ok()?;
-        rest = &rest[digits..];
-        let letters = rest
-            .find(|character: char| character.is_ascii_digit() || character == '.')
-            .unwrap_or(rest.len());
-        let unit = match &rest[..letters] {
-            "ns" => 1e-9,
-            "us" | "µs" | "μs" => 1e-6,
-            "ms" => 1e-3,
-            "s" => 1.0,
-            "m" => 60.0,
-            "h" => 3600.0,
-            _ => return None,
-        };
-        rest = &rest[letters..];
-        total = total.checked_add(Duration::try_from_secs_f64(number * unit).ok()?)?;
-        !rest.is_empty()
-    } {}
-    Some(total)
 }

@@ -27,22 +27,12 @@ pub(crate) fn escape_command(command: &str, ascii: bool) -> Cow<'_, str> {
     Cow::Owned(words.collect::<Vec<_>>().join(" "))
 }
 
-/// Reverses [`shell_quote`].
+/// Reverses [`shell_quote`]. Text that is not one word stays as it is.
 pub(crate) fn shell_unquote(word: &str) -> String {
-    let mut text = String::with_capacity(word.len());
-    let (mut quoted, mut escaped) = (false, false);
-    for character in word.chars() {
-        match character {
-            '\'' if !escaped => quoted = !quoted,
-            '\\' if !quoted && !escaped => {
-                escaped = true;
-                continue;
-            }
-            _ => text.push(character),
-        }
-        escaped = false;
+    match shlex::split(word).as_deref() {
+        Some([text]) => text.clone(),
+        _ => word.to_owned(),
     }
-    text
 }
 
 /// Quotes text as `$'…'`, with Unicode escapes for unsafe characters.

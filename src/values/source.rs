@@ -1,7 +1,8 @@
 //! The decoded text of a values file, and locations in it.
 
-use std::borrow::Cow;
 use std::fmt;
+
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 
 use crate::text::excerpt::Excerpt;
 
@@ -16,15 +17,6 @@ pub struct Span {
     pub end: usize,
 }
 
-/// The encoding of a file. Helm reads UTF-16 if there is a byte order mark.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Encoding {
-    Utf8,
-    Utf8Bom,
-    Utf16Little,
-    Utf16Big,
-}
-
 /// A values file.
 #[derive(Clone, Debug)]
 pub struct SourceFile {
@@ -32,7 +24,8 @@ pub struct SourceFile {
     pub name: String,
     /// The decoded text, without a byte order mark.
     pub text: String,
-    encoding: Encoding,
+    /// The encoding that the file's byte order mark names. Helm reads UTF-16 only with a mark.
+    bom: Option<&'static Encoding>,
     /// The byte offset at which each line starts.
     line_starts: Vec<usize>,
 }
@@ -67,42 +60,42 @@ impl SourceFile {
     /// # Errors
     /// Fails if they are not valid UTF-8, or valid UTF-16 with a byte order mark.
     pub fn decode(name: &str, bytes: &[u8]) -> Result<Self, ReadError> {
-        let (encoding, text) = match bytes {
-            [0xef, 0xbb, 0xbf, rest @ ..] => (Encoding::Utf8Bom, decode_utf8(name, rest)?),
-            [0xff, 0xfe, rest @ ..] => {
-                (Encoding::Utf16Little, decode_utf16(name, rest, u16::from_le_bytes)?)
-            }
-            [0xfe, 0xff, rest @ ..] => {
-                (Encoding::Utf16Big, decode_utf16(name, rest, u16::from_be_bytes)?)
-            }
-            _ => (Encoding::Utf8, decode_utf8(name, bytes)?),
-        };
-        Ok(Self::new(name, text.into_owned(), encoding))
+        let (text, encoding, is_malformed) = UTF_8.decode(bytes);
+        let bom = Encoding::for_bom(bytes).map(|(encoding, _)| encoding);
+        let source = Self::new(name, text.into_owned(), bom);
+        if !is_malformed {
+            return Ok(source);
+        }
+
+        let offset = source.text.find(char::REPLACEMENT_CHARACTER).unwrap_or_default();
+        let message = format!("this is not text in {}, and helm rejects the file", encoding.name());
+        let hint = Some("save the file as UTF-8".to_owned());
+        Err(ReadError { hint, ..source.error_at(offset, message) })
     }
 
     /// Creates a source from an in-memory string.
     pub fn from_text(name: &str, text: impl Into<String>) -> Self {
-        Self::new(name, text.into(), Encoding::Utf8)
+        Self::new(name, text.into(), None)
     }
 
-    fn new(name: &str, text: String, encoding: Encoding) -> Self {
+    fn new(name: &str, text: String, bom: Option<&'static Encoding>) -> Self {
         let line_starts = find_line_starts(text.as_bytes());
-        Self { name: name.to_owned(), text, encoding, line_starts }
+        Self { name: name.to_owned(), text, bom, line_starts }
     }
 
     /// Returns a source with the same name and encoding, but different text.
     pub(crate) fn with_text(&self, text: String) -> Self {
-        Self::new(&self.name, text, self.encoding)
+        Self::new(&self.name, text, self.bom)
     }
 
     /// Encodes the text in the file's original encoding.
     pub fn encode(&self) -> Vec<u8> {
         let marked = std::iter::once(0xfeff).chain(self.text.encode_utf16());
-        match self.encoding {
-            Encoding::Utf8 => self.text.as_bytes().to_vec(),
-            Encoding::Utf8Bom => [b"\xef\xbb\xbf", self.text.as_bytes()].concat(),
-            Encoding::Utf16Little => marked.flat_map(u16::to_le_bytes).collect(),
-            Encoding::Utf16Big => marked.flat_map(u16::to_be_bytes).collect(),
+        match self.bom {
+            None => self.text.as_bytes().to_vec(),
+            Some(bom) if bom == UTF_16LE => marked.flat_map(u16::to_le_bytes).collect(),
+            Some(bom) if bom == UTF_16BE => marked.flat_map(u16::to_be_bytes).collect(),
+            Some(_) => format!("\u{feff}{}", self.text).into_bytes(),
         }
     }
 
@@ -143,36 +136,6 @@ fn find_line_starts(bytes: &[u8]) -> Vec<usize> {
     std::iter::once(0).chain(after_breaks).collect()
 }
 
-fn decode_utf8<'a>(name: &str, bytes: &'a [u8]) -> Result<Cow<'a, str>, ReadError> {
-    std::str::from_utf8(bytes).map(Cow::Borrowed).map_err(|error| {
-        let readable = String::from_utf8_lossy(&bytes[..error.valid_up_to()]).into_owned();
-        let offset = readable.len();
-        let byte = bytes.get(offset).copied().unwrap_or_default();
-        let message =
-            format!("the byte 0x{byte:02x} is not text in UTF-8, and helm rejects the file");
-        ReadError {
-            hint: Some("save the file as UTF-8".to_owned()),
-            ..SourceFile::from_text(name, readable).error_at(offset, message)
-        }
-    })
-}
-
-fn decode_utf16(
-    name: &str,
-    bytes: &[u8],
-    unit: fn([u8; 2]) -> u16,
-) -> Result<Cow<'static, str>, ReadError> {
-    let (pairs, rest) = bytes.as_chunks::<2>();
-    let units: Vec<u16> = pairs.iter().map(|pair| unit(*pair)).collect();
-    let text = String::from_utf16(&units).ok().filter(|_| rest.is_empty());
-    text.map(Cow::Owned).ok_or_else(|| ReadError {
-        name: name.to_owned(),
-        place: None,
-        message: "it begins as text in UTF-16, and is none".to_owned(),
-        hint: Some("save the file as UTF-8".to_owned()),
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -196,14 +159,13 @@ mod tests {
     fn invalid_bytes_are_reported_with_their_location() {
         let error = SourceFile::decode("a.yaml", b"a: 1\nb: gr\xfcn\n").unwrap_err();
         assert!(
-            error.to_string().starts_with("cannot read a.yaml, line 2, column 6: the byte 0xfc"),
+            error
+                .to_string()
+                .starts_with("cannot read a.yaml, line 2, column 6: this is not text in UTF-8"),
             "{error}"
         );
         let error = SourceFile::decode("a.yaml", b"\xff\xfea\0:").unwrap_err();
-        assert_eq!(
-            error.to_string(),
-            "cannot read a.yaml: it begins as text in UTF-16, and is none"
-        );
+        assert!(error.to_string().contains("column 2: this is not text in UTF-16"), "{error}");
     }
 
     #[test]

@@ -3,6 +3,7 @@
 //! kube's `Kubeconfig` type requires a cluster in every context, so one incomplete context would
 //! make the whole file unusable.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fs::{self, OpenOptions};
 use std::io;
@@ -125,7 +126,7 @@ pub(super) fn read(path: &Path) -> Result<File, ConnectError> {
         path: path.to_owned(),
         source: source.into(),
     })?;
-    let text = decode_text(bytes).ok_or_else(|| parse_error(path, None, "it is no text"))?;
+    let text = decode_text(&bytes).ok_or_else(|| parse_error(path, None, "it is no text"))?;
     let documents: Vec<File> = serde_saphyr::from_multiple(&text).map_err(|error| {
         let line = error.location().map(|location| (location.line(), location.column()));
         parse_error(path, line, &error.without_snippet().to_string())
@@ -140,16 +141,9 @@ fn parse_error(path: &Path, line: Option<(u64, u64)>, message: &str) -> ConnectE
 }
 
 /// Decodes UTF-8, or the UTF-16 that Windows PowerShell writes.
-fn decode_text(bytes: Vec<u8>) -> Option<String> {
-    let units = |unit: fn([u8; 2]) -> u16| {
-        bytes[2..].as_chunks().0.iter().copied().map(unit).collect::<Vec<u16>>()
-    };
-    match bytes.as_slice() {
-        [0xff, 0xfe, ..] => String::from_utf16(&units(u16::from_le_bytes)).ok(),
-        [0xfe, 0xff, ..] => String::from_utf16(&units(u16::from_be_bytes)).ok(),
-        [0xef, 0xbb, 0xbf, text @ ..] => String::from_utf8(text.to_vec()).ok(),
-        _ => String::from_utf8(bytes).ok(),
-    }
+fn decode_text(bytes: &[u8]) -> Option<Cow<'_, str>> {
+    let (text, _, is_malformed) = encoding_rs::UTF_8.decode(bytes);
+    (!is_malformed).then_some(text)
 }
 
 /// Writes refreshed OIDC tokens to the file that defines the user, as kubectl does

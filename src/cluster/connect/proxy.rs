@@ -46,25 +46,8 @@ fn no_proxy_matches(entry: &str, host: &str, port: u16, address: Option<IpAddr>)
     if entry.is_empty() || entry == "*" {
         return entry == "*";
     }
-    if let Some((network, bits)) = entry.split_once('/')
-        && let (Ok(network), Ok(bits), Some(address)) =
-            (network.parse::<IpAddr>(), bits.parse::<u32>(), address)
-    {
-        return match (network, address) {
-            (IpAddr::V4(network), IpAddr::V4(address)) => {
-                bits <= 32
-                    && (u32::from(network) ^ u32::from(address)).checked_shr(32 - bits).unwrap_or(0)
-                        == 0
-            }
-            (IpAddr::V6(network), IpAddr::V6(address)) => {
-                bits <= 128
-                    && (u128::from(network) ^ u128::from(address))
-                        .checked_shr(128 - bits)
-                        .unwrap_or(0)
-                        == 0
-            }
-            _ => false,
-        };
+    if let Ok(network) = entry.parse::<ipnet::IpNet>() {
+        return address.is_some_and(|address| network.contains(&address));
     }
     if let Ok(exact) = entry.trim_start_matches('[').trim_end_matches(']').parse::<IpAddr>() {
         return address == Some(exact);

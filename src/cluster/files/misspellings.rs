@@ -2,7 +2,6 @@
 
 use super::omissions::kind_named;
 use crate::cluster::kinds::Kind;
-use crate::text::suggest::edit_distance;
 
 /// Returns the kind that an object of an unknown type was probably meant to have.
 pub(super) fn intended_kind(api_version: &str, name: &str) -> Option<Kind> {
@@ -35,7 +34,7 @@ fn is_typo(written: &str, name: &str) -> bool {
     }
     // Two edits turn a short name into another, such as Node into Role, unless they swap letters.
     let allows_two = name.len() > 4 || name.chars().all(|letter| written.contains(letter));
-    edit_distance(&written, &name) <= if allows_two { 2 } else { 1 }
+    strsim::levenshtein(&written, &name) <= if allows_two { 2 } else { 1 }
 }
 
 #[cfg(test)]
