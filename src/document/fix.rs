@@ -74,7 +74,7 @@ pub enum Cost {
     /// The server rejects the changed manifest, unless the commands have run before.
     PatchFirst,
     /// The workload with this name leaves `Recreate`, to which a server-side apply cannot return.
-    PatchBeforeRollback(String),
+    LeavesRecreate(String),
     /// The values are from the catalog. No object shows whether their chart has a parent.
     AssumesTopChart,
 }
@@ -119,9 +119,7 @@ impl Cost {
                 Self::SpreadNotInValues(name) => {
                     (Self::SpreadNotInValues(String::new()), name.as_str())
                 }
-                Self::PatchBeforeRollback(name) => {
-                    (Self::PatchBeforeRollback(String::new()), name.as_str())
-                }
+                Self::LeavesRecreate(name) => (Self::LeavesRecreate(String::new()), name.as_str()),
                 Self::Outage(name) => (Self::Outage(String::new()), name.as_str()),
                 Self::Restarts(name) => (Self::Restarts(String::new()), name.as_str()),
                 Self::Helm(name, next) => (Self::Helm(String::new(), *next), name.as_str()),
@@ -158,8 +156,8 @@ impl Cost {
                 Self::PatchFirst => {
                     "Run the command before that upgrade, which is rejected otherwise".to_owned()
                 }
-                Self::PatchBeforeRollback(_) => format!(
-                    "Helm 4 cannot roll back {names} until you patch the strategy to Recreate, with rollingUpdate: null"
+                Self::LeavesRecreate(_) => format!(
+                    "With Helm 4, upgrade and roll back with --server-side=false. A server-side apply cannot return {names} to Recreate"
                 ),
                 Self::AssumesTopChart => {
                     "If your own chart wraps that one, put the values below its name".to_owned()

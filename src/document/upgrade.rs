@@ -1,5 +1,6 @@
 //! The report of `values generate`: what its values change, and how to apply them.
 
+use super::fix::Cost;
 use super::helm_values::ReleaseRef;
 use super::seconds::DurationRange;
 
@@ -13,7 +14,7 @@ pub(crate) struct UpgradeReport {
     pub obstacle: Option<UpgradeObstacle>,
     /// The patches without which the API server rejects the upgrade.
     pub patches: Vec<String>,
-    /// The patches without which Helm 4 cannot roll the upgrade back.
+    /// The patches without which a server-side apply of the old values is rejected.
     pub rollback_patches: Vec<String>,
     /// Whether the workloads of the release already have all recommended settings.
     pub is_applied: bool,
@@ -65,7 +66,7 @@ pub(crate) enum Route {
     Helm {
         /// The version of the installed chart.
         version: Option<String>,
-        forces_conflicts: bool,
+        mode: ApplyMode,
     },
     GitOps {
         program: &'static str,
@@ -73,4 +74,36 @@ pub(crate) enum Route {
     },
     /// A GPUStack server in another cluster has installed the chart.
     RemoteServer,
+}
+
+/// The way in which Helm has to apply some values.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ApplyMode {
+    Default,
+    /// Helm 4 has to take fields back from kubectl.
+    ForceConflicts,
+    /// Helm 4 could not roll back on the server. On the client, there are no conflicts either.
+    ClientSide,
+}
+
+impl ApplyMode {
+    pub(crate) fn for_costs<'c>(costs: impl IntoIterator<Item = &'c Cost>) -> Self {
+        let mut mode = Self::Default;
+        for cost in costs {
+            match cost {
+                Cost::LeavesRecreate(_) => return Self::ClientSide,
+                Cost::TakenFromHelm(_) => mode = Self::ForceConflicts,
+                _ => {}
+            }
+        }
+        mode
+    }
+
+    pub(crate) const fn flag(self) -> Option<&'static str> {
+        match self {
+            Self::Default => None,
+            Self::ForceConflicts => Some("--force-conflicts"),
+            Self::ClientSide => Some("--server-side=false"),
+        }
+    }
 }

@@ -139,8 +139,14 @@ impl<'a> Recommended<'a> {
         steps.iter().flat_map(|step| step.simulated_actions().to_vec()).collect()
     }
 
+    /// Returns whether an earlier revision of its release may still be applied on the server.
+    pub(crate) fn has_left_server_side(&self) -> bool {
+        let deployment = self.context.deployment(&self.key);
+        deployment.is_some_and(|own| own.metadata.managed_fields.has_left_server_side())
+    }
+
     /// Returns whether the values leave `Recreate`, and their owner may apply them on the server.
-    pub(crate) fn needs_patch_before_rollback(&self) -> bool {
+    pub(crate) fn leaves_recreate(&self) -> bool {
         let deployment = self.context.deployment(&self.key);
         let applier = deployment.and_then(|own| own.metadata.managed_fields.applier());
         self.recommendation.subject.current.recreates
@@ -192,8 +198,8 @@ impl<'a> Recommended<'a> {
             fix.costs.extend(step.costs);
         }
         fix.costs.extend(self.limits().into_iter().map(Cost::Trade));
-        if self.needs_patch_before_rollback() {
-            fix.costs.push(Cost::PatchBeforeRollback(self.key.name.clone()));
+        if self.leaves_recreate() {
+            fix.costs.push(Cost::LeavesRecreate(self.key.name.clone()));
         }
 
         let fields = Field::ALL.into_iter().filter(|field| scales || *field != Field::Budget);

@@ -3,7 +3,7 @@
 use crate::document::finding::Severity;
 use crate::document::statement::Statement;
 use crate::document::upgrade::{
-    ComponentRow, Route, UpgradeEffect, UpgradeObstacle, UpgradeReport,
+    ApplyMode, ComponentRow, Route, UpgradeEffect, UpgradeObstacle, UpgradeReport,
 };
 use crate::render::page::{Listing, RiskBlock, Step};
 
@@ -17,8 +17,8 @@ pub(crate) struct Invocation<'a> {
     pub file: Option<&'a str>,
     /// The Helm command that applies them, if Helm can.
     pub helm_command: Option<String>,
-    /// The Helm command that undoes that one.
-    pub rollback_command: Option<String>,
+    /// The command that notes the current revision, and the one that returns to it.
+    pub rollback_commands: Option<[String; 2]>,
     pub verify_command: String,
 }
 
@@ -42,6 +42,9 @@ pub(crate) fn page(report: &UpgradeReport, invocation: &Invocation<'_>) -> Page 
         server.map(|name| format!("{name} stays at one replica, because it supports no more"));
 
     let mut steps = Vec::new();
+    if let Some([read_revision, _]) = &invocation.rollback_commands {
+        steps.push(Step::new("First note the revision to go back to", [read_revision.clone()]));
+    }
     if let Some(obstacle) = report.obstacle.as_ref().filter(|own| !own.commands.is_empty()) {
         steps.push(Step::new("Before the upgrade", obstacle.commands.clone()));
     }
@@ -49,7 +52,12 @@ pub(crate) fn page(report: &UpgradeReport, invocation: &Invocation<'_>) -> Page 
         let heading = "The upgrade is rejected unless you first run this, which restarts no pod";
         steps.push(Step::new(heading, report.patches.clone()));
     }
-    steps.push(upgrade_step(report, invocation).with_notes(report.notes.clone()));
+    let mut notes = report.notes.clone();
+    if matches!(report.route, Route::Helm { mode: ApplyMode::ClientSide, .. }) {
+        let note = "--server-side=false lets Helm 4 roll this back. With Helm 3, leave it out";
+        notes.push(note.to_owned());
+    }
+    steps.push(upgrade_step(report, invocation).with_notes(notes));
     steps.push(Step::new("Then check the result", [invocation.verify_command.clone()]));
     steps.extend(rollback_step(report, invocation));
 
@@ -68,24 +76,16 @@ pub(crate) fn page(report: &UpgradeReport, invocation: &Invocation<'_>) -> Page 
 }
 
 fn rollback_step(report: &UpgradeReport, invocation: &Invocation<'_>) -> Option<Step> {
-    let patches = &report.rollback_patches;
-    let Some(rollback) = &invocation.rollback_command else {
-        let heading = "If you go back to the old values, and their apply is rejected";
-        let step = Step { is_undo: true, ..Step::new(heading, patches.clone()) };
-        return Some(step).filter(|step| !step.commands.is_empty());
+    let step = match (&report.route, &invocation.rollback_commands) {
+        (_, Some([_, rollback])) => Step::new("To go back, in the same shell", [rollback.clone()]),
+        (Route::Helm { .. }, None) => return None,
+        _ if report.rollback_patches.is_empty() => return None,
+        _ => Step::new(
+            "If you go back to the old values, and their apply is rejected",
+            report.rollback_patches.clone(),
+        ),
     };
-    if report.is_applied {
-        return None;
-    }
-
-    let commands = patches.iter().map(|patch| format!("{patch} &&")).chain([rollback.clone()]);
-    let step = Step { is_undo: true, ..Step::new("To go back", commands) };
-    if patches.is_empty() {
-        return Some(step);
-    }
-    let note = "without that patch, Helm 4 stops halfway, and leaves PDBs that block drains. So may \
-        --rollback-on-failure";
-    Some(step.with_notes([note.to_owned()]))
+    Some(Step { is_undo: true, ..step })
 }
 
 fn obstacle_block(obstacle: &UpgradeObstacle) -> RiskBlock {

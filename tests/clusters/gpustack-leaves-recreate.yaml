@@ -18,14 +18,17 @@ run:
     container: {name: csi-provisioner, args: [--leader-election]}
     object: {metadata: {labels: {app.kubernetes.io/instance: gpustack-operator}}, spec: {strategy: {type: Recreate}}}
 cases:
-  the report has the patch before the rollback:
-    {ask: [values, generate], exit: 0, shows: ['To go back: kubectl patch deployment csi-s3-controller', '&& helm rollback gpustack-operator']}
-  the patch is a cost of the values:
+  the upgrade and its rollback are applied on the client:
+    ask: [values, generate]
+    exit: 0
+    shows: ['REVISION=$(helm history gpustack-operator', 'helm rollback gpustack-operator "${REVISION:?}"', --server-side=false]
+    hides: [kubectl patch]
+  that is a cost of the values:
     ask: [audit]
     verdict: unsafe
     exit: 1
     findings: [webhook-unserved]
-    shows: [Helm 4 cannot roll back csi-s3-controller]
+    shows: [cannot return csi-s3-controller to Recreate]
 ---
 {apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: worker.gpustack.ai, namespace: gpustack-system}, spec: {holderIdentity: gpustack-operator-worker-1-0_1, leaseDurationSeconds: 15, renewTime: '2026-03-02T09:59:59.000000Z'}}
 ---

@@ -115,6 +115,17 @@ impl ManagedFields {
     /// Returns whether Helm applies the workload on the server, as Helm 4 does.
     pub(crate) fn is_applied_by_helm(&self) -> bool {
         self.workload().is_some_and(|(creator, _)| creator.is_apply() && creator.manager == HELM)
+            && !self.has_left_server_side()
+    }
+
+    /// Returns whether Helm 4 has applied it on the server, and later with `--server-side=false`.
+    /// Helm keeps that method, and deletes the newer entry if it returns (`pkg/action/upgrade.go`).
+    pub(crate) fn has_left_server_side(&self) -> bool {
+        self.workload().is_some_and(|(creator, editors)| {
+            creator.is_apply()
+                && creator.manager == HELM
+                && editors.iter().any(|entry| entry.manager == HELM && !entry.is_apply())
+        })
     }
 
     /// Returns whether Helm applies the object on the server, and conflicts if it changes `field`.
@@ -143,7 +154,7 @@ impl ManagedFields {
     /// Returns how the creator applies the object, if that is known.
     pub(crate) fn applier(&self) -> Option<Applier> {
         let (creator, _) = self.workload()?;
-        if creator.is_apply() {
+        if creator.is_apply() && !self.has_left_server_side() {
             return Some(Applier::Server);
         }
         [HELM, CLIENT_SIDE_APPLY].contains(&creator.manager.as_str()).then_some(Applier::Client)

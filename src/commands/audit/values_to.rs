@@ -13,6 +13,7 @@ use crate::document::fix::{Cost, Fix};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
 use crate::document::risk::Risk;
+use crate::document::upgrade::ApplyMode;
 use crate::document::values_file::{KeyStatus, ValuesFile};
 use crate::values::cure_file;
 use crate::values::source::SourceFile;
@@ -62,10 +63,9 @@ pub(super) async fn write(
         let existing = read_existing(&path)?;
         let existing_text = existing.as_ref().map(|source| source.text.as_str());
 
-        let mut costs = file.cures.iter().flat_map(|cure| &cure.fix.costs);
-        let forces = costs.any(|cost| matches!(cost, Cost::TakenFromHelm(_)));
+        let mode = ApplyMode::for_costs(file.cures.iter().flat_map(|cure| &cure.fix.costs));
         let cluster = live.as_ref().map(|(_, cluster)| cluster);
-        let upgrade = ValuesUpgrade::new(&file.release, cluster, connection, forces, directory)
+        let upgrade = ValuesUpgrade::new(&file.release, cluster, connection, mode, directory)
             .map_err(|why| Failure::usage(why, None))?;
         if let Some(searcher) = &searcher
             && upgrade.names_chart()
@@ -135,7 +135,7 @@ fn add_upgrade(file: &mut ValuesFile, upgrade: &ValuesUpgrade<'_>) {
     let costs = file.cures_with(KeyStatus::Set).flat_map(|cure| &cure.fix.costs);
     // A search has simulated the real upgrade, and names its restarts.
     let shown = costs.filter(|cost| match cost {
-        Cost::Trade(_) | Cost::TakenFromHelm(_) => true,
+        Cost::Trade(_) | Cost::TakenFromHelm(_) | Cost::LeavesRecreate(_) => true,
         Cost::Restarts(_) | Cost::Outage(_) => !file.is_searched,
         _ => false,
     });

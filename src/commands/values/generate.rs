@@ -12,7 +12,7 @@ use crate::commands::common::flags::{InstallFlags, SourceFlags};
 use crate::commands::common::{output, rbac};
 use crate::commands::reading::{self, all_kinds};
 use crate::document::kubectl::CommandBuilder;
-use crate::document::upgrade::{Route, UpgradeReport};
+use crate::document::upgrade::{ApplyMode, Route, UpgradeReport};
 use crate::gpustack::install::{Install, InstallMode};
 use crate::gpustack::serving;
 use crate::inference;
@@ -145,15 +145,13 @@ async fn read_target_cluster(
 fn print_report(report: &UpgradeReport, args: &GenerateArgs, connection: &ConnectionFlags) {
     let file = args.output_file.as_ref().map(|path| path.to_string_lossy());
     let helm_command = match (&report.route, &report.release) {
-        (Route::Helm { version, forces_conflicts }, Some(release)) => {
-            Some(ValuesUpgrade::print_new(
-                release,
-                version.as_deref(),
-                *forces_conflicts,
-                file.as_deref().unwrap_or("ha.yaml"),
-                connection,
-            ))
-        }
+        (Route::Helm { version, mode }, Some(release)) => Some(ValuesUpgrade::print_new(
+            release,
+            version.as_deref(),
+            *mode,
+            file.as_deref().unwrap_or("ha.yaml"),
+            connection,
+        )),
         _ => None,
     };
     let mut verify = vec!["kubectl gpustack-ha verify".to_owned()];
@@ -162,18 +160,22 @@ fn print_report(report: &UpgradeReport, args: &GenerateArgs, connection: &Connec
         .extend(args.install.release.iter().map(|name| format!("--release {}", shell_quote(name))));
     verify.extend(connection.namespace.iter().map(|name| format!("-n {}", shell_quote(name))));
 
-    // A patch before the upgrade has taken its field from Helm.
-    let has_conflicts = !report.patches.is_empty();
-    let rollback_command = match (&report.route, &report.release) {
-        (Route::Helm { .. }, Some(release)) => {
-            Some(ValuesUpgrade::print_rollback(release, has_conflicts, connection))
+    let rollback_commands = match (&report.route, &report.release) {
+        (Route::Helm { mode, .. }, Some(release)) if !report.is_applied => {
+            let mode = match mode {
+                ApplyMode::ClientSide => ApplyMode::ClientSide,
+                _ if report.patches.is_empty() => ApplyMode::Default,
+                // A patch before the upgrade has taken its field from Helm.
+                _ => ApplyMode::ForceConflicts,
+            };
+            Some(ValuesUpgrade::print_rollback(release, mode, connection))
         }
         _ => None,
     };
     let invocation = Invocation {
         file: file.as_deref(),
         helm_command,
-        rollback_command,
+        rollback_commands,
         verify_command: verify.join(" "),
     };
     let page = render::upgrade::page(report, &invocation);

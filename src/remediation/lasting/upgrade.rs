@@ -16,7 +16,7 @@ use crate::document::phrasing::{
 use crate::document::risk::Cause;
 use crate::document::rollout::{RolloutOutcome, RolloutPreflight};
 use crate::document::seconds::DurationRange;
-use crate::document::upgrade::{Route, UpgradeEffect, UpgradeObstacle, UpgradeReport};
+use crate::document::upgrade::{ApplyMode, Route, UpgradeEffect, UpgradeObstacle, UpgradeReport};
 use crate::fixes::recommended::Recommended;
 use crate::fixes::{Cost, Fix, FixContext, lasting, repair, strategy};
 use crate::gpustack::components::LossImpact;
@@ -106,10 +106,12 @@ impl Upgrade<'_> {
         } else if self.install.is_registered_remotely(self.snapshot) {
             Route::RemoteServer
         } else {
-            Route::Helm {
-                version: self.install.top_chart_version(self.snapshot),
-                forces_conflicts: self.costs().any(|cost| matches!(cost, Cost::TakenFromHelm(_))),
-            }
+            let mode = if self.components.iter().any(Recommended::has_left_server_side) {
+                ApplyMode::ClientSide
+            } else {
+                ApplyMode::for_costs(self.costs())
+            };
+            Route::Helm { version: self.install.top_chart_version(self.snapshot), mode }
         }
     }
 
@@ -120,7 +122,7 @@ impl Upgrade<'_> {
 
     fn rollback_patches(&self) -> Vec<String> {
         let mut by_namespace: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
-        let patched = self.components.iter().filter(|own| own.needs_patch_before_rollback());
+        let patched = self.components.iter().filter(|own| own.leaves_recreate());
         for key in patched.filter_map(|own| own.recommendation.subject.key.as_ref()) {
             by_namespace.entry(&key.namespace).or_default().push(&key.name);
         }

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use crate::cluster::change_lookups::{HelmOptions, Readiness};
 use crate::cluster::connect::flags::ConnectionFlags;
+use crate::document::upgrade::ApplyMode;
 use crate::text::duration::parse_go_duration;
 use crate::what_if::input::MAX_BYTES;
 
@@ -200,7 +201,7 @@ impl HelmCommand {
 
     /// Makes the command keep the values of the release, unless it has a flag that decides that.
     /// Helm otherwise drops them as soon as it gets any others (`pkg/action/upgrade.go`, reuseValues).
-    pub(super) fn keeping_values(mut self, namespace: &str, forces_conflicts: bool) -> Self {
+    pub(super) fn keeping_values(mut self, namespace: &str, mode: ApplyMode) -> Self {
         if self.namespace().is_none() {
             self.push_flag("namespace", Some(namespace));
         }
@@ -208,8 +209,13 @@ impl HelmCommand {
         if !choices.iter().any(|name| self.is_set(name)) {
             self.push_flag(choices[0], None);
         }
-        if forces_conflicts && !self.is_set("force-conflicts") {
-            self.push_flag("force-conflicts", None);
+        // Helm rejects the two together.
+        if !self.is_set("force-conflicts") && self.values("server-side").next().is_none() {
+            match mode {
+                ApplyMode::Default => {}
+                ApplyMode::ForceConflicts => self.push_flag("force-conflicts", None),
+                ApplyMode::ClientSide => self.push_flag("server-side", Some("false")),
+            }
         }
         self
     }
@@ -412,8 +418,10 @@ mod tests {
     #[test]
     fn a_printed_upgrade_keeps_the_values_and_repeats_none() {
         let print = |flags| {
-            let command =
-                command(flags).unwrap().keeping_values("ns", false).with_values_file("a.yaml");
+            let command = command(flags)
+                .unwrap()
+                .keeping_values("ns", ApplyMode::Default)
+                .with_values_file("a.yaml");
             let (words, omitted) = command.public_words();
             (words[4..].join(" "), omitted)
         };

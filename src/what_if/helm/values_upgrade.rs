@@ -11,6 +11,7 @@ use crate::cluster::change_lookups::HelmUpgrade;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::helm_values::ReleaseRef;
+use crate::document::upgrade::ApplyMode;
 use crate::text::escape;
 use crate::text::shell::shell_quote;
 use crate::values::cure_file;
@@ -42,7 +43,7 @@ pub(in crate::what_if) fn as_printed(
         name: command.release_name().unwrap_or_default().to_owned(),
         namespace: command.namespace().unwrap_or(default_namespace).to_owned(),
     };
-    let command = command.keeping_values(&release.namespace, false);
+    let command = command.keeping_values(&release.namespace, ApplyMode::Default);
     match cure_file::find(directory, &release) {
         Some((path, _)) => command.with_values_file(&path),
         None => command,
@@ -74,7 +75,7 @@ impl<'a> ValuesUpgrade<'a> {
         release: &ReleaseRef,
         cluster: Option<&'a Snapshot>,
         flags: &'a ConnectionFlags,
-        forces_conflicts: bool,
+        mode: ApplyMode,
         directory: &Path,
     ) -> Result<Self, String> {
         let upgrades = cluster.into_iter().flat_map(|cluster| &cluster.change_lookups.upgrades);
@@ -95,7 +96,7 @@ impl<'a> ValuesUpgrade<'a> {
             release: release.clone(),
             line,
             command: as_printed(
-                command.keeping_values(&release.namespace, forces_conflicts),
+                command.keeping_values(&release.namespace, mode),
                 &release.namespace,
                 directory,
             ),
@@ -137,24 +138,30 @@ impl<'a> ValuesUpgrade<'a> {
     pub(crate) fn print_new(
         release: &ReleaseRef,
         version: Option<&str>,
-        forces_conflicts: bool,
+        mode: ApplyMode,
         path: &str,
         flags: &ConnectionFlags,
     ) -> String {
         let version = version.unwrap_or("VERSION");
         let mut words = vec!["helm", "upgrade", &release.name, "CHART", "--version", version];
         words.extend(["-n", &release.namespace, "--reset-then-reuse-values", "-f", path, "--wait"]);
-        print_command(&words, forces_conflicts, flags)
+        print_command(&words, mode, flags)
     }
 
-    /// Returns a command that returns a release to its previous revision.
+    /// Returns a command that notes the deployed revision of a release, and one that returns to it.
+    /// By itself, Helm takes the last but one, even if that has failed (`pkg/action/rollback.go`).
     pub(crate) fn print_rollback(
         release: &ReleaseRef,
-        forces_conflicts: bool,
+        mode: ApplyMode,
         flags: &ConnectionFlags,
-    ) -> String {
-        let words = ["helm", "rollback", &release.name, "-n", &release.namespace, "--wait"];
-        print_command(&words, forces_conflicts, flags)
+    ) -> [String; 2] {
+        let words = ["helm", "history", &release.name, "-n", &release.namespace];
+        let history = print_command(&words, ApplyMode::Default, flags);
+        let options = print_command(&["-n", &release.namespace, "--wait"], mode, flags);
+        [
+            format!(r"REVISION=$({history} | awk '/\tdeployed/ {{n = $1}} END {{print n}}')"),
+            format!(r#"helm rollback {} "${{REVISION:?}}" {options}"#, shell_quote(&release.name)),
+        ]
     }
 
     /// Returns the cluster in which the dry run of this upgrade has printed `output`.
@@ -169,11 +176,9 @@ impl<'a> ValuesUpgrade<'a> {
     }
 }
 
-fn print_command(start: &[&str], forces_conflicts: bool, flags: &ConnectionFlags) -> String {
+fn print_command(start: &[&str], mode: ApplyMode, flags: &ConnectionFlags) -> String {
     let mut words = start.to_vec();
-    if forces_conflicts {
-        words.push("--force-conflicts");
-    }
+    words.extend(mode.flag());
     let mut connection = passed_flags(flags, flags.context.as_deref());
     connection.retain(|flag| !flag.starts_with("--namespace="));
     words.extend(connection.iter().map(String::as_str));
