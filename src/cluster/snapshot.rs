@@ -38,6 +38,13 @@ impl ServerVersion {
         let rest = self.git_version.trim_start_matches('v').strip_prefix("1.")?;
         rest.split(|character: char| !character.is_ascii_digit()).next()?.parse().ok()
     }
+
+    /// Returns the minor and the patch version. A missing patch version counts as 0.
+    pub(crate) fn minor_and_patch(&self) -> Option<(u32, u32)> {
+        let rest = self.git_version.split('.').nth(2).unwrap_or_default();
+        let patch = rest.split(|character: char| !character.is_ascii_digit()).next()?;
+        Some((self.minor()?, patch.parse().unwrap_or(0)))
+    }
 }
 
 /// An assumption that a result depends on.

@@ -46,6 +46,12 @@ pub(crate) const CSI_DRIVER_REQUIRED_ON_NODE: EnabledSince = EnabledSince(37);
 /// MaxUnavailableStatefulSet).
 pub(crate) const STATEFUL_SET_MAX_UNAVAILABLE: EnabledSince = EnabledSince(37);
 
+/// Returns whether an unready pod of a `Parallel` StatefulSet uses up its `maxUnavailable`, so that
+/// no pod is updated. The gate was on in 1.35.0 to 1.35.3, with that bug (kubernetes/kubernetes#137409).
+pub(crate) fn unready_pod_stalls_parallel_set(snapshot: &Snapshot) -> bool {
+    matches!(known_version(snapshot), Some((35, 0..=3)))
+}
+
 /// An empty selector in a spread constraint counts every pod in the namespace
 /// (`podtopologyspread/common.go`, countPodsMatchSelector). Earlier versions count none.
 pub(crate) const EMPTY_SPREAD_COUNTS: EnabledSince = EnabledSince(38);
@@ -71,8 +77,7 @@ pub(crate) struct KubernetesVersion(u32);
 impl KubernetesVersion {
     /// Determines the cluster's version, with the fallbacks described in the module comment.
     pub(crate) fn from_snapshot(snapshot: &Snapshot) -> Self {
-        let server = snapshot.server_version.as_ref().and_then(ServerVersion::minor);
-        Self(server.or_else(|| newest_kubelet(snapshot)).unwrap_or(NEWEST_TESTED_MINOR))
+        Self(known_version(snapshot).map_or(NEWEST_TESTED_MINOR, |(minor, _)| minor))
     }
 
     pub(crate) const fn minor(self) -> u32 {
@@ -85,15 +90,20 @@ impl KubernetesVersion {
     }
 }
 
-/// Returns the highest minor version among the kubelets.
-fn newest_kubelet(snapshot: &Snapshot) -> Option<u32> {
+/// Returns the minor and the patch version of the server, or else of the newest kubelet.
+fn known_version(snapshot: &Snapshot) -> Option<(u32, u32)> {
+    let server = snapshot.server_version.as_ref().and_then(ServerVersion::minor_and_patch);
+    server.or_else(|| newest_kubelet(snapshot))
+}
+
+fn newest_kubelet(snapshot: &Snapshot) -> Option<(u32, u32)> {
     let kubelet = |node: &Node| node.status.node_info.kubelet_version.to_string();
     *snapshot.nodes.cached_summary(move |nodes| {
         let same_version = nodes.chunk_by(|one, next| {
             one.status.node_info.kubelet_version == next.status.node_info.kubelet_version
         });
         let versions = same_version.map(|nodes| ServerVersion { git_version: kubelet(&nodes[0]) });
-        versions.filter_map(|version| version.minor()).max()
+        versions.filter_map(|version| version.minor_and_patch()).max()
     })
 }
 

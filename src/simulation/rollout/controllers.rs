@@ -8,7 +8,7 @@ use fastrand::Rng;
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::Pod;
 use crate::kubernetes::health;
-use crate::kubernetes::versions::STATEFUL_SET_MAX_UNAVAILABLE;
+use crate::kubernetes::versions::{STATEFUL_SET_MAX_UNAVAILABLE, unready_pod_stalls_parallel_set};
 use crate::kubernetes::workloads::stateful_set;
 
 use super::daemon_set;
@@ -213,6 +213,12 @@ impl GroupRun<'_> {
         };
         let mut descending = current.into_iter().skip(partition).rev();
         let is_outdated = |pod: &usize| !self.model.pods[*pod].updated;
+        if !ordered
+            && unready.len() >= unavailable
+            && unready_pod_stalls_parallel_set(self.model.snapshot())
+        {
+            return false;
+        }
         // With the gate, a Parallel set first replaces the outdated pods that are unready anyway.
         if !ordered
             && !unready.is_empty()
