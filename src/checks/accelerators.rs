@@ -92,12 +92,31 @@ pub(crate) fn assess(
             });
         }
     }
+    gaps.extend(claimed_devices_gap(snapshot, nodes));
     findings.extend(check_pending_pods(snapshot, nodes, &request.kubectl));
     findings.extend(check_autoscalers(snapshot, &request.kubectl));
     let about = object_ref("Namespace", "", "default");
     let rows = Accelerators { nodes: rows };
     let header = build_header("AcceleratorStatus", snapshot, None);
     build_view(header, rows, findings, &gaps, &about, request)
+}
+
+/// Returns a gap if pods on `nodes` get devices through resource claims, whose supply is not modeled.
+fn claimed_devices_gap(snapshot: &Snapshot, nodes: &[String]) -> Option<Gap> {
+    let pods = snapshot.pods.loaded().iter().filter(|pod| {
+        !pod.spec.resource_claims.is_empty()
+            && !pod.is_finished()
+            && (nodes.is_empty() || nodes.iter().any(|name| pod.node() == Some(name)))
+    });
+    let names: Vec<String> = pods.map(|pod| pod.metadata.name.to_string()).collect();
+    if names.is_empty() {
+        return None;
+    }
+    let what = format!("whether another node has the devices of {}", join_names(&names));
+    Some(
+        Gap::undecided(what, "they come from resource claims, whose supply is not modeled")
+            .decisive(),
+    )
 }
 
 /// Reports the pods that are stuck without an accelerator, and could run on one of `nodes`.
