@@ -14,7 +14,7 @@ use crate::gpustack::install::Installations;
 use crate::remediation::lasting;
 
 use crate::commands::common::failure::Failure;
-use crate::commands::common::flags::ViewFlags;
+use crate::commands::common::flags::{FailOn, ViewFlags};
 use crate::commands::common::nodes;
 use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
 use crate::commands::common::rbac::Permissions;
@@ -24,6 +24,8 @@ use crate::commands::reading;
 #[derive(Args, Clone, Debug)]
 pub struct ControlPlaneArgs {
     /// Nodes to reboot together
+    ///
+    /// With nodes, the default of --fail-on is unsafe.
     #[arg(value_name = "NODE")]
     pub nodes: Vec<String>,
 
@@ -40,7 +42,9 @@ impl ReadOnlyCommand for ControlPlaneArgs {
     const USES_INSTALL: bool = false;
 
     fn common_flags(&self) -> CommonFlags<'_> {
-        self.view.common_flags()
+        // With nodes it predicts a reboot, which a script must not go on to.
+        let default = (!self.nodes.is_empty()).then_some(FailOn::Unsafe);
+        CommonFlags { fail_on: self.view.fail_on.or(default), ..self.view.common_flags() }
     }
 
     fn permissions(&self) -> Permissions {

@@ -9,7 +9,7 @@ cases:
   any one control-plane node can be rebooted:
     {ask: [control-plane], verdict: safe, exit: 0, absent: [etcd-quorum-at-edge], document: {/store/voters: 3, /store/quorum: 2, /nodes/0/reboot/verdict: safe}}
   the reboot of two control-plane nodes loses the quorum:
-    ask: [control-plane, cp-1, cp-2, --fail-on, unsafe]
+    ask: [control-plane, cp-1, cp-2]
     verdict: unsafe
     exit: 1
     findings: [etcd-quorum-lost: unsafe]
