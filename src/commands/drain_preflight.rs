@@ -333,6 +333,10 @@ impl ReadOnlyCommand for DrainPreflightArgs {
                 self.drain.allows_dry_runs(),
             )
             .await;
+            // A dry run of the whole drain asks them anyway, and `--each` would ask for every pod.
+            if self.drain.dry_run.is_none() && !flags.disable_eviction && !self.each {
+                reading::admission::ask_eviction_webhooks(reader, snapshot, nodes, flags).await;
+            }
         }
     }
 

@@ -140,6 +140,13 @@ impl DryRunTrial<'_> {
             &[("/replacement/outcome", json!("pending"))],
         );
 
+        // Without the flag, only a webhook that sees the evictions is asked.
+        let result = self.document(&["drain-preflight", "n1"]);
+        let denied = [("/drain/outcome", json!("fails")), ("/drain/certainty", json!("certain"))];
+        self.expect("by default", &result, &denied);
+        let result = self.document(&["drain-preflight", "n1", "--dry-run=none"]);
+        self.expect("not asked", &result, &[("/drain/certainty", json!("possible"))]);
+
         // A rejection that is caused only by the current state must not change the prediction.
         let result = self.document(&["drain-preflight", "n3", server]);
         self.expect("for now", &result, &[("/drain/outcome", json!("hangs"))]);

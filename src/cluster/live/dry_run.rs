@@ -189,6 +189,10 @@ impl ApiReader {
             || self.may(json!({"verb": "create", "resource": "pods", "namespace": namespace})).await
     }
 
+    pub(crate) async fn may_evict_pods(&self, namespace: &str) -> bool {
+        self.may(json!({"verb": "create", "resource": "pods", "subresource": "eviction", "namespace": namespace})).await
+    }
+
     /// Asks for all namespaces at once, so that [`Self::may_create_pods`] usually needs no request.
     pub(crate) async fn prefetch_pod_permission(&self) {
         let is_allowed = self.may(json!({"verb": "create", "resource": "pods"})).await;

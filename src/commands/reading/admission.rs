@@ -6,6 +6,7 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use futures::StreamExt;
+use futures::future::join_all;
 use serde_json::{Value, json};
 
 use crate::cluster::dry_run_results::{CreationResult, DryRunResults, SkippedDryRun};
@@ -13,10 +14,12 @@ use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
 use crate::cluster::live::dry_run::{DryRun, DryRunOutcome};
 use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{OwnerReference, Pod, PodSpec};
+use crate::cluster::objects::{OwnerReference, Pod, PodSpec, StringMap};
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::admission::{self, AdmissionRequest, Operation, WebhookMatch};
 use crate::kubernetes::drain::{self, DrainFlags, FilterResult};
+use crate::kubernetes::webhook_failures::serving_pods;
 use crate::kubernetes::workloads::stateful_set::Revision;
 use crate::kubernetes::workloads::{self, Owner, stateful_set};
 
@@ -41,26 +44,10 @@ pub(crate) async fn dry_run_drain(
 ) {
     let _progress = (reader.verbosity() == 0)
         .then(|| ProgressLine::new("having the API server try the drain", Instant::now()));
-    let now = snapshot.observed_at;
-    let removed: Vec<&Pod> = nodes
-        .iter()
-        .flat_map(|node| snapshot.pods.on_node(node).into_iter().flatten())
-        .filter(|pod| drain::filter_pod(snapshot, pod, flags, now) == FilterResult::Remove)
-        .filter(|pod| !pod.is_finished() && !pod.metadata.is_terminating())
-        .collect();
+    let removed = removed_pods(snapshot, nodes, flags);
     let mut results = DryRunResults::clone(&snapshot.dry_runs);
 
-    let evictions = removed.iter().map(|pod| (*pod, removal_request(pod, flags))).collect();
-    for (pod, outcome) in send_dry_runs(reader, evictions, "evictions", &mut results.skipped).await
-    {
-        match outcome {
-            DryRunOutcome::Admitted(_) | DryRunOutcome::TemporarilyBlocked => {
-                results.record_eviction(pod, Ok(()))
-            }
-            DryRunOutcome::Denied(denied) => results.record_eviction(pod, Err(denied)),
-            DryRunOutcome::Gone | DryRunOutcome::Forbidden(_) | DryRunOutcome::Skipped(_) => {}
-        }
-    }
+    dry_run_removals(reader, &removed, flags, &mut results).await;
 
     let (creations, pods_by_replacement) = creation_requests(reader, snapshot, &removed).await;
     for (pod, outcome) in
@@ -72,6 +59,66 @@ pub(crate) async fn dry_run_drain(
         }
     }
     snapshot.dry_runs = Arc::new(results);
+}
+
+/// Dry-runs the evictions that a webhook gets to see, where the role may. A catch-all is assumed
+/// to admit them, and only the server can show that it does not.
+pub(crate) async fn ask_eviction_webhooks(
+    reader: &ApiReader,
+    snapshot: &mut Snapshot,
+    nodes: &[String],
+    flags: &DrainFlags,
+) {
+    let mut pods = removed_pods(snapshot, nodes, flags);
+    let (webhooks, no_labels) = (admission::all_webhooks(snapshot).0, StringMap::new());
+    pods.retain(|pod| {
+        let namespace = &pod.metadata.namespace;
+        let request = AdmissionRequest::for_pod(Operation::Create, "eviction", namespace, &no_labels);
+        webhooks.iter().map(|configured| configured.webhook).any(|webhook| {
+            admission::matches_request(snapshot, webhook, &request) != WebhookMatch::No
+                // One that is down would only make each dry run wait.
+                && (webhook.client_config.url.is_some() || !serving_pods(snapshot, webhook).is_empty())
+        })
+    });
+    let mut namespaces: BTreeSet<&str> = pods.iter().map(|pod| pod.key().0).collect();
+    let allowed =
+        join_all(namespaces.iter().map(|namespace| reader.may_evict_pods(namespace))).await;
+    let mut allowed = allowed.into_iter();
+    namespaces.retain(|_| allowed.next() == Some(true));
+    pods.retain(|pod| namespaces.contains(pod.key().0));
+
+    let mut results = DryRunResults::clone(&snapshot.dry_runs);
+    dry_run_removals(reader, &pods, flags, &mut results).await;
+    snapshot.dry_runs = Arc::new(results);
+}
+
+fn removed_pods<'a>(snapshot: &'a Snapshot, nodes: &[String], flags: &DrainFlags) -> Vec<&'a Pod> {
+    let now = snapshot.observed_at;
+    nodes
+        .iter()
+        .flat_map(|node| snapshot.pods.on_node(node).into_iter().flatten())
+        .filter(|pod| drain::filter_pod(snapshot, pod, flags, now) == FilterResult::Remove)
+        .filter(|pod| !pod.is_finished() && !pod.metadata.is_terminating())
+        .collect()
+}
+
+async fn dry_run_removals(
+    reader: &ApiReader,
+    pods: &[&Pod],
+    flags: &DrainFlags,
+    results: &mut DryRunResults,
+) {
+    let evictions = pods.iter().map(|pod| (*pod, removal_request(pod, flags))).collect();
+    for (pod, outcome) in send_dry_runs(reader, evictions, "evictions", &mut results.skipped).await
+    {
+        match outcome {
+            DryRunOutcome::Admitted(_) | DryRunOutcome::TemporarilyBlocked => {
+                results.record_eviction(pod, Ok(()))
+            }
+            DryRunOutcome::Denied(denied) => results.record_eviction(pod, Err(denied)),
+            DryRunOutcome::Gone | DryRunOutcome::Forbidden(_) | DryRunOutcome::Skipped(_) => {}
+        }
+    }
 }
 
 pub(super) fn creation_result(outcome: DryRunOutcome) -> Option<CreationResult> {

@@ -404,9 +404,12 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
     }
 }
 
-/// Returns whether a webhook names the eviction subresource, and belongs to no known operator.
+/// Returns whether a webhook is meant for evictions, and belongs to no known operator. A rule that
+/// also has `*` is a catch-all, as in Gatekeeper's chart.
 fn is_unknown_eviction_webhook(webhook: &Webhook) -> bool {
-    let mut resources = webhook.rules.iter().flat_map(|rule| &rule.resources);
+    let rules = webhook.rules.iter();
+    let specific = rules.filter(|rule| rule.resources.iter().all(|resource| resource != "*"));
+    let mut resources = specific.flat_map(|rule| &rule.resources);
     let mut known = operators::OPERATORS.iter().filter_map(|known| known.webhook.as_ref());
     resources.any(|resource| matches!(resource.as_str(), "pods/eviction" | "*/eviction"))
         && !known.any(|known| known.name == webhook.name)
