@@ -6,6 +6,7 @@ use crate::checks::placement;
 use crate::checks::results::ViewOptions;
 use crate::cluster::connect::flags::ConnectionFlags;
 use crate::cluster::kinds::Kind;
+use crate::cluster::live::ApiReader;
 use crate::cluster::snapshot::Snapshot;
 use crate::commands::common::named;
 use crate::commands::common::view_failures::FailureCache;
@@ -18,10 +19,11 @@ use crate::maintenance::view_failures::{ControlPlaneScope, Failures};
 use crate::remediation::lasting;
 
 use crate::commands::common::failure::Failure;
-use crate::commands::common::flags::ViewFlags;
+use crate::commands::common::flags::{DryRunMode, ViewFlags};
 use crate::commands::common::pipeline::{CommonFlags, ReadOnlyCommand};
 use crate::commands::common::rbac::Permissions;
 use crate::commands::reading::views::{self, ReadSpec};
+use crate::commands::reading::webhooks::{self, ProbeScope};
 
 /// Arguments of `placement`.
 #[derive(Args, Clone, Debug)]
@@ -146,7 +148,16 @@ impl ReadOnlyCommand for PlacementArgs {
     }
 
     async fn read_cluster(&self, connection: &ConnectionFlags) -> Result<Snapshot, Failure> {
-        views::read(connection, self.view.install.release.as_deref(), &self.read_spec()).await
+        let release = self.view.install.release.as_deref();
+        let (reader, mut snapshot) =
+            views::read_with_reader(connection, release, &self.read_spec()).await?;
+        self.probe_webhooks(&reader, &mut snapshot).await;
+        Ok(snapshot)
+    }
+
+    async fn probe_webhooks(&self, reader: &ApiReader, snapshot: &mut Snapshot) {
+        let allows_dry_runs = self.view.dry_run.dry_run != Some(DryRunMode::None);
+        webhooks::probe(reader, snapshot, ProbeScope::All, allows_dry_runs).await;
     }
 
     fn assess(

@@ -20,8 +20,9 @@ use crate::{election, kueue, load, sample};
 /// Holds the state file for the process of the trial.
 pub const WORKING_ENV_VAR: &str = "CONTROL_PLANE_WORKING";
 const WEBHOOKS: &str = "/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations/kueue-mutating-webhook-configuration";
-const COMMANDS: [&str; 3] = [
+const COMMANDS: [&str; 4] = [
     "kubectl gpustack-ha verify",
+    "kubectl gpustack-ha placement --fail-on=unsafe",
     "kubectl gpustack-ha drain-preflight n1",
     "kubectl gpustack-ha audit",
 ];

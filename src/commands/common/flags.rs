@@ -50,7 +50,7 @@ pub struct DryRunFlag {
     ///
     /// Dry runs store nothing, but call admission webhooks. The default is server for
     /// rollout-preflight and for a Helm command, and none otherwise.
-    /// Unless you give none, verify and audit send GPUStack's webhooks a dry run of a pod.
+    /// Unless you give none, placement, verify and audit send GPUStack's webhooks a dry run of a pod.
     #[arg(
         long,
         value_enum,

@@ -103,7 +103,7 @@ async fn count_round_trips(line: &str) -> usize {
 /// requests the permission together with its second stage.
 #[test]
 fn the_main_commands_need_few_round_trips() {
-    let limits = [("placement", 1), ("verify", 3), ("audit", 3), ("drain-preflight cp-2", 3)];
+    let limits = [("placement", 3), ("verify", 3), ("audit", 3), ("drain-preflight cp-2", 3)];
     let count = move || {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         limits.map(|(line, _)| (line, runtime.block_on(count_round_trips(line))))
