@@ -7,6 +7,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::{AcceptRule, Target};
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef};
+use crate::document::outcome::is_blocking;
 use crate::kubernetes::{selectors, workloads};
 use crate::text::suggest::closest_name;
 use std::collections::BTreeSet;
@@ -59,14 +60,21 @@ pub(crate) fn rules_from_flags_and_annotations(
     rules
 }
 
-/// Describes each word in an accept annotation that is not a code.
+/// Describes each word in an accept annotation that accepts nothing.
 pub(crate) fn misspelled_annotations(snapshot: &Snapshot) -> BTreeSet<String> {
     let metas = Kind::ALL.iter().flat_map(|kind| snapshot.objects.metas(*kind));
     let words = metas
         .filter_map(|it| it.annotations.get_str(ACCEPT_ANNOTATION))
         .flat_map(|it| it.split(','));
-    let unknown = words.map(str::trim).filter(|it| !it.is_empty() && it.parse::<Code>().is_err());
-    let describe = |word| {
+    let unknown = words
+        .map(str::trim)
+        .filter(|word| !word.is_empty() && word.parse().ok().is_none_or(is_blocking));
+    let describe = |word: &str| {
+        if word.parse::<Code>().is_ok() {
+            return format!(
+                "the annotation {ACCEPT_ANNOTATION} cannot accept {word}; only --accept can"
+            );
+        }
         let closest = closest_name(word, Code::ALL.iter().map(|it| it.as_str()));
         let hint = closest.map(|it| format!("; did you mean {it}?")).unwrap_or_default();
         format!("the annotation {ACCEPT_ANNOTATION} has the unknown code {word}{hint}")
@@ -83,14 +91,16 @@ fn annotated_objects<'a, T: Object + 'a>(
 }
 
 /// Returns the codes in an object's annotation. An unknown code accepts nothing, and as with
-/// `--accept`, missing data cannot be accepted.
+/// `--accept`, missing data cannot be accepted. Neither can a hang, whose harm falls on whoever
+/// drains or deploys, and not on the workload's owner.
 fn codes_in_annotation(metadata: &Meta) -> impl Iterator<Item = Code> {
     let words = metadata
         .annotations
         .get_str(ACCEPT_ANNOTATION)
         .into_iter()
         .flat_map(|text| text.split(','));
-    words.filter_map(|word| word.trim().parse().ok()).filter(|code| *code != Code::NotAssessed)
+    let codes = words.filter_map(|word| word.trim().parse().ok());
+    codes.filter(|code| *code != Code::NotAssessed && !is_blocking(*code))
 }
 
 /// Returns a workload's pods, and the Services and PDBs that select no other pods. Some findings

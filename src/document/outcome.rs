@@ -59,6 +59,11 @@ pub(crate) const BLOCKING_CODES: &[Code] = &[
     Code::WebhookBlocksEviction,
 ];
 
+/// Returns whether a finding with this code keeps a drain or a rollout from finishing.
+pub(crate) fn is_blocking(code: Code) -> bool {
+    BLOCKING_CODES.contains(&code) || matches!(code, Code::RolloutStalls | Code::RolloutRejected)
+}
+
 /// States how the drain of these nodes ends, as a sentence without its period.
 pub(crate) fn describe_outcome(
     nodes: &[String],

@@ -13,11 +13,10 @@ use crate::cluster::live::ApiReader;
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::{NotRead, NotReadReason, Snapshot};
 use crate::document::accepted::AcceptRule;
-use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity, Verdict};
 use crate::document::header::Header;
 use crate::document::kubectl::CommandBuilder;
-use crate::document::outcome::BLOCKING_CODES;
+use crate::document::outcome::is_blocking;
 use crate::gpustack::install::{self, Installations};
 use crate::inference;
 use crate::kubernetes::workloads::WorkloadKey;
@@ -325,10 +324,7 @@ fn blocked_exit_code(blocked: bool, verdict: Verdict, findings: Option<&[Finding
     let mut findings = findings.into_iter().flatten();
     let causes = findings
         .clone()
-        .filter(|it| {
-            BLOCKING_CODES.contains(&it.code)
-                || matches!(it.code, Code::RolloutStalls | Code::RolloutRejected)
-        })
+        .filter(|it| is_blocking(it.code))
         .filter(|it| it.severity > Severity::Info);
     let all_accepted = causes.map(|cause| cause.accepted).min() == Some(true);
     match verdict {
