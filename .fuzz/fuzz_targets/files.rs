@@ -25,12 +25,12 @@ fuzz_target!(|bytes: &[u8]| {
     let Ok(snapshot) = files::read(&[file], complete) else { return };
     // Writing, reading and writing the snapshot again must give the same bytes.
     let mut written = Vec::new();
-    files::write(&snapshot, &mut written).expect("memory");
+    files::write(&snapshot, files::Digests::Kept, &mut written).expect("memory");
     let again = scratch("again");
     std::fs::write(&again, &written).expect("a file");
     let read = files::read(&[again], false).expect("what was written");
     let mut twice = Vec::new();
-    files::write(&read, &mut twice).expect("memory");
+    files::write(&read, files::Digests::Kept, &mut twice).expect("memory");
     assert_eq!(String::from_utf8(written), String::from_utf8(twice));
     let found = match install::find(&snapshot, None, None) {
         Installations::Several(mut installs) => Installations::One(installs.swap_remove(0)),

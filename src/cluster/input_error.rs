@@ -2,12 +2,13 @@
 
 use std::fmt;
 
-use crate::text::{is_printable, width};
+use crate::text::credentials::Credentials;
+use crate::text::{escape, is_printable, width};
 
 use super::hint::Hint;
 use super::position::Position;
 
-/// Maximum number of characters shown from untrusted text.
+/// Maximum number of characters shown from a line of the input.
 const MAX_SHOWN_CHARS: usize = 120;
 
 /// An error in an input file.
@@ -51,7 +52,7 @@ impl InputError {
     }
 
     pub(super) fn with_input(mut self, input: &str) -> Self {
-        self.input = sanitize(input);
+        self.input = escape(input, false).into_owned();
         self
     }
 
@@ -83,6 +84,12 @@ impl InputError {
         if line.chars().nth(column.saturating_sub(1)).is_none() {
             return self;
         }
+
+        let Some(place) = text.substr_range(line) else { return self };
+        let mark = place.start + line.char_indices().nth(column).map_or(line.len(), |(at, _)| at);
+        let credentials = Credentials::in_file(text);
+        let column = credentials.hide(text, place.start..mark).chars().count();
+        let line = credentials.hide(text, place.start..place.end);
         let skipped = column.saturating_sub(MAX_SHOWN_CHARS / 2);
         let shown: String = line
             .chars()
@@ -123,17 +130,4 @@ impl fmt::Display for InputError {
         }
         Ok(())
     }
-}
-
-/// Truncates and sanitizes untrusted text for printing on one line.
-pub(super) fn sanitize(text: &str) -> String {
-    let mut shown: String = text
-        .chars()
-        .take(MAX_SHOWN_CHARS)
-        .map(|character| if is_printable(character) { character } else { '\u{fffd}' })
-        .collect();
-    if text.chars().nth(MAX_SHOWN_CHARS).is_some() {
-        shown.push('…');
-    }
-    shown
 }

@@ -52,9 +52,12 @@ type FieldDefault = (&'static str, &'static str, &'static str);
 pub(crate) struct SyncRecord {
     /// Its name and its marks. An application also has its options and its inventory.
     pub object: Value,
-    /// The SHA-256 of its UID and of the fields that its applier owns; absent for a Secret, and with `--no-digests`.
+    /// The SHA-256 of its UID and of the fields that its applier owns; absent for a Secret, for an object with a credential, and with `--no-digests`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     digest: Option<String>,
+    /// Whether the digest covers a credential, and so must not be saved.
+    #[serde(skip)]
+    has_credentials: bool,
 }
 
 /// All records of a cluster.
@@ -118,14 +121,22 @@ impl SyncRecord {
                 marks.retain(|key, _| is_mark(key) || OTHER_MARKS.contains(&key.as_str()));
             }
         }
-        let digest =
-            (!id.is_secret()).then(|| salted_digest(&object, owned_fields(live), &DEFAULTS));
-        Self { object, digest }
+        if id.is_secret() {
+            return Self { object, digest: None, has_credentials: true };
+        }
+        let fields = owned_fields(live);
+        let mut content = fields.clone();
+        json_patch::merge(&mut content, &json!({"metadata": null, "status": null}));
+        let has_credentials = crate::text::credentials::mask_object(&mut content);
+        Self { digest: Some(salted_digest(&object, fields, &DEFAULTS)), object, has_credentials }
     }
 
     /// Returns the record without the values of Flux's variables, which may be secret.
     pub(crate) fn for_file(&self) -> Self {
         let mut record = self.clone();
+        if record.has_credentials {
+            record.digest = None;
+        }
         if let Some(post_build) = record.object.pointer_mut("/spec/postBuild") {
             *post_build = json!({});
         }

@@ -3,13 +3,12 @@
 use std::fs;
 use std::io::{self, BufWriter};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 
 use clap::Args;
 use tempfile::NamedTempFile;
 
 use crate::cluster::connect::flags::ConnectionFlags;
-use crate::cluster::files;
+use crate::cluster::files::{self, Digests};
 use crate::cluster::hint::Hint;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotReadReason, Scope, Snapshot, SnapshotSource};
@@ -24,9 +23,8 @@ use crate::commands::reading;
 /// Arguments of `snapshot`.
 #[derive(Args, Clone, Debug)]
 #[command(
-    after_help = "The file has the fields of objects that this tool reads, command lines and \
-        messages among them; no Secrets, and no environment variables except kured's drain \
-        settings.\n\nExit codes: 0 written; 2 \
+    after_help = "The file has the fields of objects that this tool reads. It has no Secrets, \
+        and of environment variables and command lines only the settings that a rule needs.\n\nExit codes: 0 written; 2 \
         usage; 3 the cluster or a file cannot be read, or FILE cannot be written."
 )]
 pub struct SnapshotArgs {
@@ -36,10 +34,10 @@ pub struct SnapshotArgs {
     #[arg(short = 'O', long, value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     pub output_file: Option<PathBuf>,
 
-    /// Omit digests, for a snapshot that you share
+    /// Omit the digests of specs and pod templates
     ///
-    /// A weak password can be guessed from the digests of specs and pod templates. Without them,
-    /// --with cannot tell what a manifest changes.
+    /// They cover no value that is named like a credential. Without them, --with cannot tell what
+    /// a manifest changes.
     #[arg(long)]
     pub no_digests: bool,
 
@@ -71,7 +69,7 @@ pub(crate) async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Re
             Some("name a file with -O, or leave -O out and redirect standard output".to_owned()),
         ));
     }
-    let mut snapshot = if args.source.filename.is_empty() {
+    let snapshot = if args.source.filename.is_empty() {
         let (reader, mut snapshot) = reading::all_kinds::read_and_keep_reader(connection).await?;
         for resource in what_if::read_all_records(&reader, &mut snapshot).await {
             crate::tell!(
@@ -89,11 +87,10 @@ pub(crate) async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Re
         let hint = Hint::from("see what you may read: ").kubectl("auth can-i --list");
         return Err(Failure::unreadable("nothing could be read", None).with_hint(hint));
     }
-    if args.no_digests {
-        snapshot.objects.omit_digests();
-        Arc::make_mut(&mut snapshot.sync_records).omit_digests();
-    } else if let Some((id, _)) =
-        snapshot.sync_records.iter().find(|(_, record)| record.substitutes_secrets())
+    let digests = if args.no_digests { Digests::Omitted } else { Digests::Kept };
+    if digests == Digests::Kept
+        && let Some((id, _)) =
+            snapshot.sync_records.iter().find(|(_, record)| record.substitutes_secrets())
     {
         crate::tell!(
             "warning: {} takes variables from a Secret. A reader who has your manifests can guess a weak value from the digests in this snapshot. To share it, save it with --no-digests.",
@@ -101,14 +98,14 @@ pub(crate) async fn run(args: &SnapshotArgs, connection: &ConnectionFlags) -> Re
         );
     }
     match &args.output_file {
-        None => match files::write(&snapshot, &mut BufWriter::new(io::stdout().lock())) {
+        None => match files::write(&snapshot, digests, &mut BufWriter::new(io::stdout().lock())) {
             Err(error) if error.kind() == io::ErrorKind::BrokenPipe => return Ok(0),
             outcome => outcome.map_err(|error| {
                 Failure::unreadable(format!("cannot write the snapshot: {error}"), None)
             })?,
         },
         Some(path) => {
-            write_atomically(path, &snapshot).map_err(|error| {
+            write_atomically(path, &snapshot, digests).map_err(|error| {
                 Failure::unreadable(format!("cannot write {}: {error}", path.display()), None)
             })?;
         }
@@ -134,10 +131,10 @@ fn report_unread(snapshot: &Snapshot) {
 }
 
 /// Writes the snapshot atomically, to a file that only its owner can access.
-fn write_atomically(path: &Path, snapshot: &Snapshot) -> io::Result<()> {
+fn write_atomically(path: &Path, snapshot: &Snapshot, digests: Digests) -> io::Result<()> {
     let folder = path.parent().ok_or(io::ErrorKind::InvalidInput)?;
     let mut out = BufWriter::new(NamedTempFile::new_in(folder)?);
-    files::write(snapshot, &mut out)?;
+    files::write(snapshot, digests, &mut out)?;
     let file = out.into_inner()?;
     file.as_file().sync_all()?;
     file.persist(path)?;

@@ -1,6 +1,7 @@
 //! The components of GPUStack's control plane that run as Deployments.
 
 use crate::cluster::objects::Deployment;
+use crate::cluster::objects::command_lines::expect_retained_flag;
 use crate::kubernetes::leases::{HolderFormat, sanitize_name};
 
 /// A component of the control plane.
@@ -405,6 +406,7 @@ pub(crate) fn flag_value<'a>(
     container: Option<&str>,
     flag: &str,
 ) -> Option<&'a str> {
+    expect_retained_flag(flag);
     let containers = deployment.spec.template.spec.containers.iter();
     let mut containers = containers.filter(|it| container.is_none_or(|name| it.name == name));
     containers.find_map(|container| {
@@ -433,9 +435,11 @@ mod tests {
     #[test]
     fn flags_are_parsed_as_go_parses_them() {
         let deployment = deployment(
-            "spec: {template: {spec: {containers: [{args: [--a=1, --a=2, --b, x, --c, --d]}]}}}",
+            "spec: {template: {spec: {containers: [{args: \
+                [--target=1, --target=2, --nodes, x, --leader-elect, --force-reboot]}]}}}",
         );
-        let values = ["a", "b", "c", "d", "e"].map(|flag| flag_value(&deployment, None, flag));
+        let flags = ["target", "nodes", "leader-elect", "force-reboot", "dbpath"];
+        let values = flags.map(|flag| flag_value(&deployment, None, flag));
         assert_eq!(values, [Some("2"), Some("x"), Some("true"), Some("true"), None]);
     }
 

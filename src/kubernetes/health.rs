@@ -8,6 +8,7 @@ use crate::cluster::objects::{Condition, ContainerStatus, ContainerWaiting, Node
 use crate::cluster::objects::{Meta, Toleration};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::crash_loops;
+use crate::text::quoted::Quoted;
 
 use super::host_ports::{self, BoundPort};
 use super::{clock, probes, scheduling, startup, taints};
@@ -51,21 +52,21 @@ pub(crate) fn is_down(node: &Node) -> bool {
     conditions.any(|condition| condition.kind == "Ready" && condition.status != "True")
 }
 
-/// Returns why a kubelet reports that its node is not Ready. It is untrusted text.
-pub(crate) fn reported_fault(node: &Node) -> Option<&str> {
+/// Returns why a kubelet reports that its node is not Ready.
+pub(crate) fn reported_fault(node: &Node) -> Option<&Quoted> {
     let mut conditions = node.status.conditions.iter();
     let ready = conditions.find(|condition| condition.kind == "Ready")?;
-    (ready.status == "False" && !ready.message.is_empty()).then_some(ready.message.as_str())
+    (ready.status == "False" && !ready.message.is_empty()).then_some(&ready.message)
 }
 
 /// Returns the fault of a kubelet that responds, but may not stop pods. While its runtime is down or
 /// unhealthy, it skips all changes to pods (`pkg/kubelet/kubelet.go`, syncLoop). Only a missing pod
 /// network is known to be harmless.
-pub(crate) fn fault_that_holds_pods<'n>(snapshot: &Snapshot, node: &'n Node) -> Option<&'n str> {
+pub(crate) fn fault_that_holds_pods<'n>(snapshot: &Snapshot, node: &'n Node) -> Option<&'n Quoted> {
     let message = reported_fault(node)?;
+    let text = message.unshortened();
     // The kubelet puts several errors in brackets (`pkg/kubelet/nodestatus/setters.go`).
-    let lacks_only_network =
-        message.contains("runtime network not ready") && !message.starts_with('[');
+    let lacks_only_network = text.contains("runtime network not ready") && !text.starts_with('[');
     (!lacks_only_network && !is_joining(snapshot, node)).then_some(message)
 }
 
@@ -285,7 +286,7 @@ fn find_unexplained_restarts<'a>(
 /// reason differs for each of its checks, so only the message tells.
 pub(crate) fn was_rejected(pod: &Pod) -> bool {
     pod.status.phase == "Failed"
-        && (pod.status.message.starts_with("Pod was rejected")
+        && (pod.status.message.unshortened().starts_with("Pod was rejected")
             || pod.status.reason == "UnexpectedAdmissionError")
 }
 

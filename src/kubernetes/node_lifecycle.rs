@@ -8,6 +8,7 @@ use std::sync::LazyLock;
 
 use jiff::SignedDuration;
 
+use crate::cluster::objects::command_lines::expect_retained_flag;
 use crate::cluster::objects::{Node, Pod, Taint};
 use crate::cluster::snapshot::Snapshot;
 
@@ -136,6 +137,7 @@ fn arguments(pod: &Pod) -> impl Iterator<Item = &str> {
 
 /// Returns the value of a flag. As in the program itself, the last occurrence counts.
 fn flag_value<'a>(pod: Option<&'a Pod>, name: &str) -> Option<&'a str> {
+    expect_retained_flag(name);
     let mut words = arguments(pod?);
     let mut value = None;
     while let Some(word) = words.next() {
@@ -150,6 +152,7 @@ fn flag_value<'a>(pod: Option<&'a Pod>, name: &str) -> Option<&'a str> {
 
 /// Returns whether a boolean flag is true.
 fn is_set(pod: &Pod, name: &str) -> bool {
+    expect_retained_flag(name);
     let values = arguments(pod).filter_map(|word| word.strip_prefix(name));
     matches!(values.last(), Some("" | "=true" | "=True" | "=TRUE" | "=t" | "=T" | "=1"))
 }

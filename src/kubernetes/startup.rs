@@ -7,6 +7,7 @@
 //! than the probes allow. A pod that is merely slower than its peers still counts, because it may
 //! have started with a cold cache, as its replacement will.
 
+use crate::cluster::objects::command_lines;
 use crate::cluster::objects::{Container, Hook, Pod, PodSpec, UnixSeconds};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::probes;
@@ -140,15 +141,7 @@ fn sleep_seconds(hook: &Hook) -> Option<u32> {
     if let Some(sleep) = &hook.sleep {
         return Some(clamp_seconds(sleep.seconds));
     }
-    let words = hook.exec.as_ref()?.command.iter().flat_map(|it| it.split_whitespace());
-    match Vec::from_iter(words).as_slice() {
-        [program, seconds] | [_, "-c", program, seconds]
-            if program.rsplit('/').next() == Some("sleep") =>
-        {
-            seconds.trim_end_matches('s').parse().ok()
-        }
-        _ => None,
-    }
+    command_lines::sleep_seconds(&hook.exec.as_ref()?.command)
 }
 
 /// Returns the seconds from the scheduling of a pod until it first became Ready, or would have with

@@ -180,7 +180,8 @@ fn recorded_errors(sets: &[ReplicaSet]) -> BTreeMap<String, RecordedError> {
     let mut errors = Vec::new();
     for set in sets.iter().filter(|set| set.spec.replicas != Some(0)) {
         if let Some(condition) = last_attempt::failed_creation(set)
-            && let Some(WebhookCall::Failed(name)) = WebhookCall::from_message(&condition.message)
+            && let Some(WebhookCall::Failed(name)) =
+                WebhookCall::from_message(condition.message.unshortened())
         {
             let (namespace, message) =
                 (set.metadata.namespace.to_string(), condition.message.to_string());

@@ -89,7 +89,7 @@ impl MarkdownWriter {
         let code = risk.code.map(|code| format!(" `{}`", code.as_str())).unwrap_or_default();
         self.push_block(format!("**{label}** {}{code}", self.escape(&risk.effect)));
         if let Some(location) = &risk.excerpt {
-            self.push_block(code_span(&location.excerpt.text, self.ascii));
+            self.push_block(code_span(&location.excerpt.masked(), self.ascii));
         }
         for (label, text) in risk.lines() {
             self.push_block(format!("- **{label}:** {}", self.escape(text)));

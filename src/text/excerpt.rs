@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use super::credentials::Credentials;
 use super::{escape, width};
 
 /// A source line with a highlighted range.
@@ -9,10 +10,11 @@ use super::{escape, width};
 pub struct Excerpt {
     /// The 1-based line number.
     pub line: usize,
-    /// The text of the line.
+    /// The text of the line. An answer shows only [`Self::masked`].
     pub text: String,
     /// The highlighted byte range of `text`.
     pub marked: Range<usize>,
+    pub(crate) credentials: Credentials,
 }
 
 impl Excerpt {
@@ -21,15 +23,19 @@ impl Excerpt {
         self.slice(0..self.marked.start).chars().count() + 1
     }
 
+    /// Returns the line without its credentials.
+    pub(crate) fn masked(&self) -> String {
+        self.credentials.hide(&self.text, 0..self.text.len())
+    }
+
     /// Renders the numbered line and a row of carets below it. A long line is cropped around the
     /// highlight.
     pub fn render(&self, columns: usize, ascii: bool) -> [String; 2] {
         let number = self.line.to_string();
         let room = columns.saturating_sub(number.len() + 3).max(8);
-        let before = self.slice(0..self.marked.start);
-        let marked = escape(self.slice(self.marked.clone()), ascii);
-        let after = escape(self.slice(self.marked.end..self.text.len()), ascii);
-        let mut before = escape(before, ascii).into_owned();
+        let [mut before, marked, after] =
+            [0..self.marked.start, self.marked.clone(), self.marked.end..self.text.len()]
+                .map(|part| escape(&self.credentials.hide(&self.text, part), ascii).into_owned());
         // Crop from the left until the highlight fits, or has half of the width.
         while width(&before) + width(&marked).min(room / 2) > room {
             before.remove(0);
@@ -65,7 +71,8 @@ mod tests {
 
     fn excerpt(text: &str, part: &str) -> Excerpt {
         let start = text.find(part).unwrap();
-        Excerpt { line: 12, text: text.to_owned(), marked: start..start + part.len() }
+        let credentials = Credentials::in_file(text);
+        Excerpt { line: 12, text: text.to_owned(), marked: start..start + part.len(), credentials }
     }
 
     #[test]
@@ -74,6 +81,12 @@ mod tests {
         assert_eq!(shown.render(80, false), ["12 |   enabled: true", "   |   ^^^^^^^"]);
         assert_eq!(shown.column(), 3);
         assert_eq!(excerpt("ä\tb: 1", "b").render(80, false), ["12 | ä\\u{9}b: 1", "   |       ^"]);
+    }
+
+    #[test]
+    fn the_mark_follows_a_hidden_credential() {
+        let shown = excerpt("a: {token: abcdef, b: 1}", "b: 1").render(80, false);
+        assert_eq!(shown, ["12 | a: {token: … b: 1}", "   |              ^^^^"]);
     }
 
     #[test]

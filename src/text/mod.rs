@@ -4,14 +4,18 @@
 //! renderer passes them through [`escape`] before measuring them. [`json`] and [`shell`] escape
 //! the same characters in a way that preserves a JSON value or a shell word.
 //!
+//! Foreign text enters an answer as [`quoted::Quoted`], which drops its [`credentials`].
+//!
 //! The other modules are small helpers: [`stderr`] writes to standard error, [`excerpt`] underlines
 //! part of a source line, [`markdown`] parses the built-in Markdown, [`scalar`] resolves YAML 1.1
 //! scalars, [`duration`] parses durations, and [`suggest`] corrects misspelled names.
 
+pub(crate) mod credentials;
 pub(crate) mod duration;
 pub(crate) mod excerpt;
 pub mod json;
 pub(crate) mod markdown;
+pub mod quoted;
 pub(crate) mod scalar;
 pub(crate) mod shell;
 pub(crate) mod stderr;

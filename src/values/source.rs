@@ -1,9 +1,11 @@
 //! The decoded text of a values file, and locations in it.
 
 use std::fmt;
+use std::sync::OnceLock;
 
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 
+use crate::text::credentials::Credentials;
 use crate::text::excerpt::Excerpt;
 
 /// A byte range in the decoded text of an input file.
@@ -28,6 +30,7 @@ pub struct SourceFile {
     bom: Option<&'static Encoding>,
     /// The byte offset at which each line starts.
     line_starts: Vec<usize>,
+    credentials: OnceLock<Credentials>,
 }
 
 /// An error in reading values, which Helm would reject too.
@@ -80,7 +83,7 @@ impl SourceFile {
 
     fn new(name: &str, text: String, bom: Option<&'static Encoding>) -> Self {
         let line_starts = find_line_starts(text.as_bytes());
-        Self { name: name.to_owned(), text, bom, line_starts }
+        Self { name: name.to_owned(), text, bom, line_starts, credentials: OnceLock::new() }
     }
 
     /// Returns a source with the same name and encoding, but different text.
@@ -106,7 +109,19 @@ impl SourceFile {
         let rest = self.text.get(begin..).unwrap_or_default();
         let text = rest.split(['\n', '\r']).next().unwrap_or_default();
         let within = |offset: usize| offset.saturating_sub(begin).min(text.len());
-        Excerpt { line, text: text.to_owned(), marked: within(start)..within(end) }
+        let credentials = self.credentials.get_or_init(|| Credentials::in_file(&self.text));
+        Excerpt {
+            line,
+            text: text.to_owned(),
+            marked: within(start)..within(end),
+            credentials: credentials.within(begin..begin + text.len()),
+        }
+    }
+
+    /// Returns the line with this 0-based index, without its credentials.
+    pub(crate) fn masked_line(&self, index: usize) -> String {
+        let start = self.line_starts.get(index).copied().unwrap_or(self.text.len());
+        self.excerpt(start, start).masked()
     }
 
     /// Returns the source text of a span.

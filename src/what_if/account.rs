@@ -432,7 +432,11 @@ impl Account {
                         .chain(&pod.status.init_container_statuses);
                     let mut errors = statuses.filter_map(|status| status.state.waiting.as_ref());
                     errors.any(|error| {
-                        error.message.split(['"', ' ', '/']).any(|word| word == config.key.name)
+                        error
+                            .message
+                            .unshortened()
+                            .split(['"', ' ', '/'])
+                            .any(|word| word == config.key.name)
                     })
                 })
         })

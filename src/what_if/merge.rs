@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::SecurityFacts;
+use crate::cluster::objects::command_lines;
 use crate::cluster::objects::{
     Applier, LAST_APPLIED_ANNOTATION, ManagedFields, PodTemplate, RESTARTED_AT, SETS_REPLICAS,
     from_json,
@@ -116,10 +117,12 @@ pub(super) fn with_current(
     if replicas_fall_back_to_one(snapshot, edit, &object, release) {
         object["spec"]["replicas"] = 1.into();
     }
+    let stored = object["spec"]["template"].clone();
     remove_omitted_fields(edit, &mut object, omitted);
     patch::merge_manifest(Some(edit.kind), &mut object, manifest)
         .map_err(|why| format!("{} {}: {why}", edit.kind.info().kind, edit.name))?;
     if let Some(template) = object.pointer_mut("/spec/template") {
+        command_lines::keep_unchanged(template, &stored);
         // The server restores an omitted account from the deprecated field (`pkg/apis/core/v1/defaults.go`).
         let account = &old.spec.service_account_name;
         let is_omitted = str_or_empty(&template["spec"]["serviceAccountName"]).is_empty()
@@ -130,9 +133,12 @@ pub(super) fn with_current(
         let is_whole = describes_whole_workload(edit)
             || edit.kind == Kind::Job && old.metadata.digest.is_known();
         let read = match omitted {
-            OmittedFields::Removed if is_whole => {
-                template_with_manifest_digest(template, &old, &manifest["spec"]["template"])
-            }
+            OmittedFields::Removed if is_whole => template_with_manifest_digest(
+                edit.kind,
+                template,
+                &old,
+                &manifest["spec"]["template"],
+            ),
             OmittedFields::Removed if edit.kind != Kind::Job => None,
             _ => read_template_fields(template),
         };
@@ -202,6 +208,7 @@ pub(super) fn restore_autoscaled_replicas(snapshot: &Snapshot, edit: &mut Object
 
 /// Returns the fields of a merged template that snapshots hold, with the digest of a manifest's.
 fn template_with_manifest_digest(
+    kind: Kind,
     merged: &Value,
     old: &PodTemplate,
     manifest: &Value,
@@ -212,6 +219,10 @@ fn template_with_manifest_digest(
     }
     let mut template: PodTemplate = from_json(&merged).ok()?;
     template.metadata.digest = old.metadata.digest.of_manifest(manifest);
+    // A changed Job would be rejected, which a doubt must not claim.
+    if kind != Kind::Job {
+        template.metadata.digest.doubt_credentials(&old.metadata.digest);
+    }
     template.metadata.security = SecurityFacts::default().with_template(manifest);
     template.metadata.reloader.clone_from(&old.metadata.reloader);
     template.metadata.restarted_at.clone_from(&old.metadata.restarted_at);

@@ -344,11 +344,15 @@ impl<'a> Staging<'a> {
     /// Returns assumptions for workloads where the snapshot cannot show what a manifest changes.
     fn assumptions(&self, rollouts: &[Rollout]) -> Vec<Assumption> {
         let (mut may_not_restart, mut may_keep_fields) = (Vec::new(), Vec::new());
+        let mut with_credentials = Vec::new();
         for rollout in rollouts.iter().filter(|it| self.replaced.contains(&it.key())) {
             let Some(previous) = &rollout.previous else { continue };
             let (before, after) = (previous.template(), rollout.workload.template());
             if !before.metadata.digest.is_known() && rollout::same_template(before, after) {
                 may_not_restart.push(rollout.key().name);
+            }
+            if after.metadata.digest.is_doubted() && rollout::same_template(before, after) {
+                with_credentials.push(rollout.key().name);
             }
             if previous.metadata().managed_fields.edited_fields().is_none()
                 && merge::new_template_omits_fields(before, after)
@@ -390,6 +394,11 @@ impl<'a> Staging<'a> {
                 &may_not_restart,
                 "a restart of {}",
                 "the snapshot has no checksums to compare whole pod templates",
+            ),
+            format_assumption_for_names(
+                &with_credentials,
+                "a restart of {}",
+                "its manifest has a credential, which a snapshot cannot compare",
             ),
             format_assumption_for_names(
                 &may_keep_fields,

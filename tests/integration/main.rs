@@ -30,6 +30,7 @@ mod properties;
 mod readme;
 mod reference;
 mod schema;
+mod secrets;
 mod selection;
 mod snapshot;
 mod switches;

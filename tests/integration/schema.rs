@@ -115,7 +115,7 @@ fn snapshots_are_valid() {
         cluster.objects.record_coverage(kind, namespace, Err(gap(kind, reason)));
     }
     let mut json = Vec::new();
-    files::write(&cluster, &mut json).unwrap();
+    files::write(&cluster, files::Digests::Kept, &mut json).unwrap();
     let document: Value = serde_json::from_slice(&json).unwrap();
     schema::assert_valid("snapshot", &document);
     assert!(

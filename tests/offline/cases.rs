@@ -142,6 +142,10 @@ pub fn trials(file: &Path, extent: Extent) -> Vec<Trial> {
         let input = Arc::clone(&input);
         trials.push(Trial::test(format!("costs/{name}"), move || crate::costs::check(&input)));
     }
+    if has_laws {
+        let input = Arc::clone(&input);
+        trials.push(Trial::test(format!("saved/{name}"), move || crate::saved::check(&input)));
+    }
     let has_budgets = input.objects.iter().any(|object| object["kind"] == "PodDisruptionBudget");
     if has_laws && has_budgets {
         let input = Arc::clone(&input);

@@ -29,6 +29,7 @@ mod recordings;
 mod runner;
 #[path = "../support/sample.rs"]
 mod sample;
+mod saved;
 #[allow(dead_code, reason = "other tests use the rest")]
 #[path = "../support/schema.rs"]
 mod schema;

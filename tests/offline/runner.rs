@@ -146,7 +146,7 @@ impl Input {
 
     pub fn saved_from(snapshot: &Snapshot) -> Self {
         let mut bytes = Vec::new();
-        files::write(snapshot, &mut bytes).expect("a snapshot");
+        files::write(snapshot, files::Digests::Kept, &mut bytes).expect("a snapshot");
         Self::new(vec![serde_json::from_slice(&bytes).expect("JSON")])
     }
 

@@ -1,6 +1,7 @@
 //! Builds a drainer's drain flags from its entry and from the arguments of its DaemonSet.
 
 use crate::cluster::objects::DaemonSet;
+use crate::cluster::objects::command_lines::expect_retained_flag;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::drain::{DrainFlags, DrainerRule};
 use crate::kubernetes::selectors;
@@ -40,6 +41,7 @@ pub fn drain_flags(drainer: &Drainer, snapshot: &Snapshot) -> DrainFlags {
 
 /// Returns every value of a flag in the drainer's DaemonSet. The last one takes precedence.
 pub fn flag_values<'s>(drainer: &Drainer, snapshot: &'s Snapshot, flag: &str) -> Vec<&'s str> {
+    expect_retained_flag(flag);
     let Some(set) = find_drainer_daemon_set(drainer, snapshot) else { return Vec::new() };
     let words = command_line(set);
     let values =
@@ -52,6 +54,7 @@ pub fn flag_values<'s>(drainer: &Drainer, snapshot: &'s Snapshot, flag: &str) ->
 
 /// Returns whether a boolean flag is on in the drainer's DaemonSet.
 pub(super) fn is_enabled(drainer: &Drainer, snapshot: &Snapshot, flag: &str) -> bool {
+    expect_retained_flag(flag);
     let Some(set) = find_drainer_daemon_set(drainer, snapshot) else { return false };
     let values =
         command_line(set).into_iter().filter_map(|word| match word.strip_prefix(flag)? {

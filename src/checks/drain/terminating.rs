@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::catalog::operators;
-use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref, present};
+use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::phrasing::{capitalize_clause, singular_or_plural};
@@ -268,7 +268,7 @@ fn unresponsive_node_finding(
             Severity::AtRisk,
             Certainty::Possible,
             "may stay",
-            format!("its kubelet reports \"{}\"", present::quote(message)),
+            format!("its kubelet reports \"{}\"", message.clause()),
             Remedy::repair(format!("repair what the kubelet of {node} reports"))
                 .with_command(context.kubectl.read_only_script(["describe", "node", node])),
         ),

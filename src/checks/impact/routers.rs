@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use crate::catalog::replicas::Replicas;
 use crate::checks::{new_finding, workload_ref};
 use crate::cluster::objects::Pod;
+use crate::cluster::objects::command_lines::MOONCAKE_CONNECTOR;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
@@ -46,5 +47,5 @@ fn uses_mooncake(pod: &Pod) -> bool {
         .containers
         .iter()
         .flat_map(|container| container.command.iter().chain(container.args.iter()));
-    words.any(|word| word.contains("\"MooncakeConnector\""))
+    words.any(|word| word.contains(MOONCAKE_CONNECTOR))
 }

@@ -17,8 +17,6 @@ use crate::simulation::health::WorkloadPods;
 
 use super::diagnosis::WorkloadState;
 
-const MAX_QUOTED_CHARACTERS: usize = 240;
-
 pub(super) struct RootCause {
     pub fault: Fault,
     /// The object to repair.
@@ -42,15 +40,6 @@ pub(super) struct RootCause {
 /// Returns a step in words, with a command that shows more.
 pub(super) fn inspect(facts: &ClusterFacts<'_>, text: impl Into<String>, args: &[&str]) -> Remedy {
     Remedy::new(text).with_command(facts.kubectl.read_only_script(args.iter().copied()))
-}
-
-/// Shortens a message of Kubernetes to one line.
-pub(crate) fn quote(message: &str) -> String {
-    let line = message.lines().next().unwrap_or_default().trim().trim_end_matches('.');
-    match line.char_indices().nth(MAX_QUOTED_CHARACTERS) {
-        Some((end, _)) => format!("{}...", &line[..end]),
-        None => line.to_owned(),
-    }
 }
 
 impl RootCause {
@@ -95,7 +84,7 @@ impl RootCause {
                 ("is still joining".to_owned(), format!("wait until {node} is Ready"))
             }
             Some(message) => (
-                format!("is NotReady ({message})"),
+                format!("is NotReady ({})", message.clause()),
                 format!("repair what the kubelet of {node} reports"),
             ),
             None => ("is NotReady".to_owned(), describe_return(facts.snapshot, node)),
@@ -216,11 +205,11 @@ impl RootCause {
             }
             PodFault::Config { container } => {
                 let why = health::waiting_state(pod, container).map(|waiting| {
-                    quote(if waiting.message.is_empty() {
-                        &waiting.reason
+                    if waiting.message.is_empty() {
+                        waiting.reason.to_string()
                     } else {
-                        &waiting.message
-                    })
+                        waiting.message.clause()
+                    }
                 });
                 (
                     Fault::Config,
@@ -263,7 +252,7 @@ impl RootCause {
             StartStep::Waiting(waiting) => {
                 let mut predicate = format!("has been in {}{age}", waiting.reason);
                 if !waiting.message.is_empty() {
-                    predicate.push_str(&format!(" ({})", quote(&waiting.message)));
+                    predicate.push_str(&format!(" ({})", waiting.message.clause()));
                 }
                 (predicate, events())
             }
@@ -395,16 +384,4 @@ fn describe_return(snapshot: &Snapshot, node: &str) -> String {
         "make sure that it is off, and delete the Node".to_owned()
     };
     format!("bring {node} back{uncordon}. If it is lost, {if_lost}")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_quote_is_one_short_line() {
-        assert_eq!(quote(" no such host.\nretrying"), "no such host");
-        assert_eq!(quote(&"ä".repeat(300)), format!("{}...", "ä".repeat(MAX_QUOTED_CHARACTERS)));
-        assert_eq!(quote(""), "");
-    }
 }

@@ -10,8 +10,9 @@ use crate::kubernetes::pod_admission::quota::QuotaUsage;
 use crate::kubernetes::pod_admission::{self, pod_security};
 use crate::kubernetes::scheduling::IncomingPod;
 use crate::kubernetes::workloads;
+use crate::text::quoted::Quoted;
 
-use super::cause::{RootCause, describe_pod, inspect, quote};
+use super::cause::{RootCause, describe_pod, inspect};
 use super::diagnosis::WorkloadState;
 
 /// A reason for which the API server rejects the pods of a template, and the step that ends it.
@@ -28,14 +29,17 @@ fn describe_workload(state: &WorkloadState<'_, '_>, step: impl Into<String>) -> 
 
 /// Drops the start of an API server's message, which only names the rejected object.
 fn reason_in(message: &str) -> String {
-    quote(message.split_once(" is forbidden: ").map_or(message, |(_, reason)| reason))
+    Quoted::new(message.split_once(" is forbidden: ").map_or(message, |(_, reason)| reason))
+        .clause()
 }
 
 /// Returns the cause of missing pods. `error` is what a ReplicaSet has recorded. The other
 /// controllers write only Events, so admission is evaluated for them.
-pub(super) fn not_created(state: &WorkloadState<'_, '_>, error: Option<&str>) -> RootCause {
+pub(super) fn not_created(state: &WorkloadState<'_, '_>, error: Option<&Quoted>) -> RootCause {
     let (pods, obstacle) = (name_missing_pods(state), admission_obstacle(state));
-    let why = error.map(reason_in).or(obstacle.as_ref().map(|obstacle| obstacle.why.clone()));
+    let why = error
+        .map(|error| reason_in(error.unshortened()))
+        .or(obstacle.as_ref().map(|obstacle| obstacle.why.clone()));
     if why.is_none()
         && let Some((node, condition)) = first_under_pressure(state.empty_nodes())
     {
@@ -183,7 +187,7 @@ pub(super) fn rollout_failed(
 ) -> RootCause {
     let mut predicate = format!("reports {}", condition.reason.as_str());
     if !condition.message.is_empty() {
-        predicate.push_str(&format!(" ({})", reason_in(&condition.message)));
+        predicate.push_str(&format!(" ({})", reason_in(condition.message.unshortened())));
     }
     let step = format!("fix what {} reports, or undo its last change", state.key.name);
     RootCause::in_workload(state, Fault::NotCreated, predicate, describe_workload(state, step))

@@ -25,8 +25,6 @@ pub(crate) mod summary;
 pub(super) mod survivors;
 pub(crate) mod workloads;
 
-pub(crate) use cause::quote;
-
 use std::collections::BTreeSet;
 
 use crate::checks::standing::facts::ClusterFacts;

@@ -19,7 +19,7 @@ use crate::kubernetes::{clock, health};
 use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::health::WorkloadPods;
 
-use super::cause::{RootCause, inspect, quote};
+use super::cause::{RootCause, inspect};
 use super::summary;
 
 /// The conditions that are faults when they are true. Others, such as `EtcdIsVoter`, are healthy.
@@ -94,7 +94,7 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
 /// Says what is known about a node that is down.
 fn explain(snapshot: &Snapshot, node: &Node) -> Option<String> {
     if !current::has_failed(node) {
-        return Some(format!("its kubelet reports \"{}\"", health::reported_fault(node)?));
+        return Some(format!("its kubelet reports \"{}\"", health::reported_fault(node)?.clause()));
     }
     let seconds = clock::now(snapshot)?.as_second() - health::down_since(node)?;
     // The date of a file may come from this very node, and then shows no age.
@@ -141,7 +141,8 @@ pub(crate) fn check_conditions(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 .with_fact(format!("its condition {kind} is True"))
                 .with_consequence(consequence);
         if !condition.message.is_empty() {
-            finding = finding.because(format!("its status says \"{}\"", quote(&condition.message)));
+            finding =
+                finding.because(format!("its status says \"{}\"", condition.message.clause()));
         } else if lacks_network {
             finding = finding.because("its pod network is not set up, although its pods are Ready");
         }

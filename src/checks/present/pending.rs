@@ -17,8 +17,9 @@ use crate::kubernetes::scheduling::{
 };
 use crate::kubernetes::{autoscaling, control_plane, health, host_ports, selectors};
 use crate::simulation::rollout::daemon_set;
+use crate::text::quoted::Quoted;
 
-use super::cause::{RootCause, describe_pod, quote};
+use super::cause::{RootCause, describe_pod};
 use super::diagnosis::WorkloadState;
 
 /// The annotation of a claim for which the scheduler has chosen a node.
@@ -476,8 +477,16 @@ impl<'a> PendingPod<'_, '_, 'a> {
             };
         };
         // The later sentences only say that preemption did not help.
-        let why = match condition.message.split(". ").next().filter(|text| !text.is_empty()) {
-            Some(message) => format!("the scheduler finds no node ({})", quote(message)),
+        let why = match condition
+            .message
+            .unshortened()
+            .split(". ")
+            .next()
+            .filter(|text| !text.is_empty())
+        {
+            Some(message) => {
+                format!("the scheduler finds no node ({})", Quoted::new(message).clause())
+            }
             None => "the scheduler finds no node".to_owned(),
         };
         Reason {

@@ -402,7 +402,7 @@ fn why_pending(pod: &Pod) -> Option<String> {
     if scheduled.status == "True" || pod.node().is_some() {
         return None;
     }
-    Some(match (scheduled.reason.as_str(), scheduled.message.as_str()) {
+    Some(match (scheduled.reason.as_str(), scheduled.message.to_string().as_str()) {
         ("SchedulingGated", _) => {
             let gates: Vec<&str> =
                 pod.spec.scheduling_gates.iter().map(|gate| gate.name.as_str()).collect();

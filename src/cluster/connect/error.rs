@@ -11,9 +11,6 @@ use crate::cluster::hint::Hint;
 
 use crate::text::suggest::closest_name;
 
-/// Maximum number of characters shown from a server's or plugin's message.
-pub(super) const MAX_SHOWN_CHARS: usize = 400;
-
 /// Why a TLS handshake failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TlsFailure {
@@ -324,21 +321,6 @@ fn join_names(names: &[String]) -> String {
         text.push_str(", …");
     }
     text
-}
-
-/// Collapses untrusted text onto one line without control characters, and truncates it.
-pub(crate) fn sanitize(text: &str) -> String {
-    let mut words =
-        text.split(|c: char| c.is_whitespace() || c.is_control()).filter(|word| !word.is_empty());
-    let mut line = words.next().unwrap_or_default().to_owned();
-    for word in words {
-        line.push(' ');
-        line.push_str(word);
-    }
-    match line.char_indices().nth(MAX_SHOWN_CHARS) {
-        Some((end, _)) => format!("{}…", &line[..end]),
-        None => line,
-    }
 }
 
 /// Removes the user and password from a URL, which may lack its scheme.

@@ -17,7 +17,9 @@ use rustls::sign::CertifiedKey;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::error::{ConnectError, sanitize};
+use crate::text::quoted::quote;
+
+use super::error::ConnectError;
 
 /// Process-wide cache of plugins, so that a watch does not log in again on each reconnect.
 static PLUGINS: Mutex<Vec<(Value, Arc<ExecPlugin>)>> = Mutex::new(Vec::new());
@@ -139,7 +141,7 @@ impl ExecPlugin {
     fn failure(&self, message: &str) -> ConnectError {
         ConnectError::ExecFailed {
             command: self.config.command.clone().unwrap_or_default(),
-            message: sanitize(message),
+            message: quote(message),
         }
     }
 
@@ -178,7 +180,7 @@ impl ExecPlugin {
             .map_err(|error| match error.kind() {
                 std::io::ErrorKind::NotFound => ConnectError::ExecMissing {
                     command: name.clone(),
-                    install: config.install_hint.as_deref().map(sanitize),
+                    install: config.install_hint.as_deref().map(quote),
                 },
                 _ => self.failure(&error.to_string()),
             })?;

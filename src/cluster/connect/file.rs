@@ -14,7 +14,9 @@ use kube::config::{AuthInfo, NamedAuthInfo, NamedCluster};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::error::{ConnectError, sanitize};
+use crate::text::quoted::quote;
+
+use super::error::ConnectError;
 use super::kubeconfig::KubeconfigNames;
 use super::oidc::ProviderConfig;
 
@@ -137,7 +139,7 @@ pub(super) fn read(path: &Path) -> Result<File, ConnectError> {
 }
 
 fn parse_error(path: &Path, line: Option<(u64, u64)>, message: &str) -> ConnectError {
-    ConnectError::BrokenKubeconfig { path: path.to_owned(), line, message: sanitize(message) }
+    ConnectError::BrokenKubeconfig { path: path.to_owned(), line, message: quote(message) }
 }
 
 /// Decodes UTF-8, or the UTF-16 that Windows PowerShell writes.

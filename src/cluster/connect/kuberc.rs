@@ -6,8 +6,10 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 use serde_json::Value;
 
+use crate::text::quoted::quote;
+
 use super::Environment;
-use super::error::{ConnectError, sanitize};
+use super::error::ConnectError;
 
 /// The contents of a kuberc file.
 #[derive(Clone, Debug, Default)]
@@ -77,7 +79,7 @@ impl Kuberc {
             Err(message) if named.is_some() => Err(ConnectError::Settings(format!(
                 "cannot use the preferences {}: {}",
                 file.display(),
-                sanitize(&message)
+                quote(&message)
             ))),
             Err(_) => Ok(Self::default()),
         }

@@ -35,7 +35,6 @@ use kube::{Client, Config};
 use tokio::sync::Mutex;
 
 use self::credential::CredentialSource;
-pub(crate) use self::error::sanitize;
 use self::error::without_password;
 pub use self::error::{ConnectError, KubeconfigEntry, TlsFailure, Unreachable};
 use self::exec::ExecPlugin;
@@ -43,6 +42,7 @@ pub use self::kubeconfig::KubeconfigNames;
 use self::kubeconfig::{ResolvedConfig, resolve};
 pub use self::kuberc::Kuberc;
 use crate::cluster::connect::flags::ConnectionFlags;
+use crate::text::quoted::quote;
 
 use self::oidc::OidcSession;
 use self::proxy::environment_proxy;
@@ -297,7 +297,7 @@ impl Connection {
             .map(std::io::Error::kind)
             .next_back();
         let text = chain.iter().map(ToString::to_string).collect::<Vec<_>>().join(": ");
-        let last = sanitize(&chain.last().map(ToString::to_string).unwrap_or_default());
+        let last = quote(&chain.last().map(ToString::to_string).unwrap_or_default());
         let server = self.server.clone();
         let has = |part: &str| text.contains(part);
 
@@ -390,7 +390,7 @@ fn root_cause(error: &(dyn StdError + 'static)) -> String {
 
 /// Returns `text` from the last occurrence of `part`, sanitized for display.
 fn suffix_from(text: &str, part: &str) -> String {
-    sanitize(text.rfind(part).map_or(text, |start| &text[start..]))
+    quote(text.rfind(part).map_or(text, |start| &text[start..]))
 }
 
 /// Selects the authentication method. Tokens and passwords take precedence over certificates, and
@@ -428,7 +428,7 @@ fn kubeconfig_error(error: KubeconfigError) -> ConnectError {
             data_error("the client certificate", &error)
         }
         KubeconfigError::LoadClientKey(error) => data_error("the client certificate's key", &error),
-        error => ConnectError::Settings(sanitize(&error.to_string())),
+        error => ConnectError::Settings(quote(&error.to_string())),
     }
 }
 
@@ -445,7 +445,7 @@ fn load_error(error: &LoadDataError) -> String {
 fn client_error(error: kube::Error, credential: &AuthMethod) -> ConnectError {
     match error {
         kube::Error::Auth(error) => auth_error(&error, credential),
-        error => ConnectError::Settings(sanitize(&error.to_string())),
+        error => ConnectError::Settings(quote(&error.to_string())),
     }
 }
 
@@ -461,7 +461,7 @@ fn auth_error(error: &AuthError, credential: &AuthMethod) -> ConnectError {
         (AuthError::AuthExecRun { out, .. }, AuthMethod::Provider(command)) => {
             ConnectError::ExecFailed {
                 command: command.clone(),
-                message: sanitize(&format!(
+                message: quote(&format!(
                     "{}: {}",
                     out.status,
                     String::from_utf8_lossy(&out.stderr)
@@ -470,7 +470,7 @@ fn auth_error(error: &AuthError, credential: &AuthMethod) -> ConnectError {
         }
         (error, _) => ConnectError::CredentialData {
             what: "the credential",
-            message: sanitize(&error.to_string()),
+            message: quote(&error.to_string()),
         },
     }
 }

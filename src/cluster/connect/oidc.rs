@@ -19,7 +19,9 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use tokio::sync::Mutex;
 
-use super::error::{ConnectError, sanitize, without_password};
+use crate::text::quoted::quote;
+
+use super::error::{ConnectError, without_password};
 use super::{CONNECT_TIMEOUT, Environment, file, proxy, tls, transport};
 
 /// A token counts as expired this long before its actual expiry.
@@ -49,7 +51,7 @@ struct Tokens {
 }
 
 fn oidc_error(message: String) -> ConnectError {
-    ConnectError::Oidc { message: sanitize(&message) }
+    ConnectError::Oidc { message: quote(&message) }
 }
 
 impl OidcSession {

@@ -8,7 +8,6 @@ use tempfile::TempDir;
 use crate::cluster::connect::flags::RequestTimeout;
 use crate::cluster::live::ApiReader;
 
-use super::error::MAX_SHOWN_CHARS;
 use super::*;
 
 const CONFIG: &str = r#"
@@ -492,8 +491,6 @@ fn passwords_and_control_characters_are_not_shown() {
     assert_eq!(without_password("u:p@h:3128"), "h:3128");
     let with_password = ConnectionFlags { server: some("https://u:secret@h"), ..flags() };
     assert!(!with_password.to_shell_args().concat().contains("secret"));
-    assert_eq!(sanitize("a\n\x1b[31m  b"), "a [31m b");
-    assert_eq!(sanitize(&"ä".repeat(1000)).chars().count(), MAX_SHOWN_CHARS + 1);
 }
 
 #[test]

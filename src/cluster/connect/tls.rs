@@ -16,7 +16,9 @@ use rustls::{
 use x509_parser::oid_registry::{OID_PKCS1_SHA1WITHRSA, OID_SHA1_WITH_RSA};
 use x509_parser::prelude::{ASN1Time, ParsedExtension, parse_x509_certificate};
 
-use super::error::{ConnectError, sanitize};
+use crate::text::quoted::quote;
+
+use super::error::ConnectError;
 
 /// Returns the crypto provider that kube is built with.
 #[allow(deprecated, reason = "ring has no post-quantum key exchange, but is quick to build")]
@@ -52,7 +54,7 @@ fn is_usable_root(certificate: &CertificateDer<'static>) -> bool {
 pub(super) fn client_config(config: &Config) -> Result<ClientConfig, ConnectError> {
     let settings_error = |error: String| ConnectError::CredentialData {
         what: "the TLS settings",
-        message: sanitize(&error),
+        message: quote(&error),
     };
     let mut tls = config.rustls_client_config().map_err(|error| match error {
         kube::Error::InferKubeconfig(error) => super::kubeconfig_error(error),

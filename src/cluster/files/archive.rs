@@ -9,6 +9,7 @@ use rawzip::{CompressionMethod, ZipArchive};
 
 use super::{SizeLimits, limit_exceeded};
 use crate::cluster::input_error::InputError;
+use crate::text::quoted::quote;
 
 /// Number of unpacked bytes that are allowed whatever the compression ratio.
 const RATIO_ALLOWANCE: u64 = 64 << 20;
@@ -104,7 +105,7 @@ pub(super) type MemberVisitor<'a> =
 
 /// Builds the error for an archive that cannot be unpacked.
 pub(super) fn damaged_archive_error(error: impl std::fmt::Display) -> InputError {
-    let cause = crate::cluster::input_error::sanitize(&error.to_string());
+    let cause = quote(&error.to_string());
     InputError::new(format!("the archive is damaged or cut: {cause}"))
         .with_hint("copy or download it again")
 }

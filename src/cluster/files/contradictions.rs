@@ -7,12 +7,13 @@ use foldhash::HashSet;
 
 use super::captures::has_kubelets;
 use crate::cluster::hint::Hint;
-use crate::cluster::input_error::{InputError, sanitize};
+use crate::cluster::input_error::InputError;
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{Meta, Pod};
 use crate::cluster::snapshot::Scope;
+use crate::text::quoted::quote;
 
 /// Rejects names that start with `-`. kubectl would parse them as flags in a suggested command.
 pub(super) fn check_names(objects: &Listings) -> Result<(), InputError> {
@@ -21,7 +22,7 @@ pub(super) fn check_names(objects: &Listings) -> Result<(), InputError> {
             let message = format!(
                 "{} {}: metadata.name begins with `-`",
                 kind.info().kind,
-                sanitize(&meta.name)
+                quote(&meta.name)
             );
             return Err(InputError::new(message).with_hint(super::INVALID_OBJECT_HINT));
         }
@@ -132,7 +133,7 @@ pub(super) fn check_pods(objects: &Listings) -> Result<(), InputError> {
         "not the whole cluster, as --complete claims: there are no pods, but Deployment {}/{} has \
             ready ones",
         meta.namespace,
-        sanitize(&meta.name)
+        quote(&meta.name)
     );
     Err(InputError::new(message).with_hint(Hint::capture_cluster()))
 }

@@ -14,10 +14,11 @@ use super::sink::{ListContext, RawObject, Sink};
 use super::terminal::TerminalLine;
 use super::text::TextReader;
 use super::{CODE_FENCE_HINT, LOGS_END, LOGS_START, SizeLimits};
-use crate::cluster::input_error::{InputError, sanitize};
+use crate::cluster::input_error::InputError;
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::position::Position;
+use crate::text::escape;
 
 /// The byte order mark. Concatenated files may have one before each document.
 const BYTE_ORDER_MARK: char = '\u{feff}';
@@ -435,7 +436,7 @@ impl JsonText {
             message.rsplit_once(" at line ").map_or(message.as_str(), |(message, _)| message);
         let lines = self.text.split_inclusive('\n').take(error.line().saturating_sub(1));
         let offset = lines.map(str::len).sum::<usize>() + error.column().saturating_sub(1);
-        let input_error = InputError::new(format!("not JSON: {}", sanitize(message)))
+        let input_error = InputError::new(format!("not JSON: {}", escape(message, false)))
             .with_hint(super::SYNTAX_HINT);
         self.attach_excerpt(input_error.at(self.position_at(offset)))
     }

@@ -22,6 +22,7 @@ mod misspellings;
 mod node;
 mod omissions;
 mod origins;
+mod redaction;
 mod saved;
 mod sink;
 mod terminal;
@@ -44,12 +45,13 @@ use self::captures::CaptureLayout;
 use self::extent::CoverageEvidence;
 use self::node::{SpannedValue, TypeMismatch};
 pub use self::origins::Origins;
+pub use self::redaction::Digests;
 #[cfg(test)]
 pub(crate) use self::saved::Frame;
 pub use self::saved::write;
 use self::sink::{InputSummary, Sink};
 use self::text::TextReader;
-use super::input_error::{InputError, sanitize};
+use super::input_error::InputError;
 use super::kinds::Kind;
 use super::objects::Node;
 use super::position::Position;
@@ -57,6 +59,7 @@ use super::snapshot::{Assumption, MISSING_NODE_STATUS, Snapshot, SnapshotSource}
 use crate::cluster::change_lookups::{NamesByKind, ObjectId};
 use crate::cluster::hint::Hint;
 use crate::cluster::snapshot::AssumptionBasis;
+use crate::text::quoted::quote;
 
 /// Markers around the container logs that `kubectl cluster-info dump` prints between its lists.
 const LOGS_START: &str = "==== START logs for container ";
@@ -402,12 +405,12 @@ fn wrong_type_error(
     mismatch: &TypeMismatch,
 ) -> InputError {
     let metadata = object.get("metadata");
-    let part = |name| sanitize(metadata.map_or("", |metadata| metadata.string_field(name)));
+    let part = |name| quote(metadata.map_or("", |metadata| metadata.string_field(name)));
     let (namespace, name) = (part("namespace"), part("name"));
     let mut subject = match (object.string_field("kind"), kind) {
         ("", Some(kind)) => kind.info().kind.to_owned(),
         ("", None) => "object".to_owned(),
-        (kind, _) => sanitize(kind),
+        (kind, _) => quote(kind),
     };
     if !name.is_empty() {
         subject.push(' ');
@@ -450,7 +453,7 @@ fn check_has_objects(summary: &InputSummary, folder: bool) -> Result<(), InputEr
             .unsupported
             .iter()
             .take(8)
-            .map(|(kind, count)| format!("{} ({count})", sanitize(kind)))
+            .map(|(kind, count)| format!("{} ({count})", quote(kind)))
             .collect();
         let more = if summary.unsupported.len() > kinds.len() { ", …" } else { "" };
         return Err(InputError::new(format!(

@@ -12,7 +12,7 @@ use serde::{Deserialize, forward_to_deserialize_any};
 use serde_json::{Number, Value};
 use serde_saphyr::Spanned;
 
-use crate::cluster::input_error::sanitize;
+use crate::text::quoted::quote;
 
 /// A value with its line and column in the parsed text. Both are zero if unknown.
 #[derive(Clone, Debug)]
@@ -114,7 +114,7 @@ impl SpannedValue {
             ValueData::Bool(value) => value.to_string(),
             ValueData::Number(number) => format!("the number {number}"),
             ValueData::Infinite(_) => "a number beyond all bounds".to_owned(),
-            ValueData::Text(text) => format!("the text \"{}\"", sanitize(text)),
+            ValueData::Text(text) => format!("the text \"{}\"", quote(text)),
             ValueData::List(_) => "a list".to_owned(),
             ValueData::Object(_) => "an object".to_owned(),
         }
@@ -282,7 +282,7 @@ impl fmt::Display for TypeMismatch {
                 {
                     write!(formatter, "{}{name}", if first { "" } else { "." })?;
                 }
-                PathSegment::Field(name) => write!(formatter, "[\"{}\"]", sanitize(name))?,
+                PathSegment::Field(name) => write!(formatter, "[\"{}\"]", quote(name))?,
             }
             first = false;
         }

@@ -4,8 +4,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::input_error::sanitize;
 use crate::cluster::kinds::Kind;
+use crate::text::quoted::quote;
 
 /// kubectl's short names of the supported kinds.
 const SHORT_NAMES: [(&str, Kind); 16] = [
@@ -77,7 +77,7 @@ impl Omission {
         };
         let cause = match message.contains(" is forbidden") {
             true => "holds a Forbidden error".to_owned(),
-            false => format!("holds an error ({})", sanitize(message)),
+            false => format!("holds an error ({})", quote(message)),
         };
         Some(Self { file: file.to_owned(), cause, kinds, effect })
     }
@@ -112,7 +112,7 @@ impl Omission {
 
     /// Returns the file and the cause as one clause.
     pub(super) fn describe(&self) -> String {
-        format!("{} {}", sanitize(&self.file), self.cause)
+        format!("{} {}", quote(&self.file), self.cause)
     }
 }
 

@@ -11,6 +11,7 @@
 //! ```
 //! Unlike in other files, an object does not imply that its kind was read. Only `read` does.
 
+use std::borrow::Cow;
 use std::io::{self, Write};
 use std::sync::Arc;
 
@@ -18,13 +19,16 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use crate::cluster::config_maps::NodeGroup;
-use crate::cluster::input_error::{InputError, sanitize};
+use crate::cluster::input_error::InputError;
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{
     Assumption, AssumptionBasis, NotRead, NotReadReason, Scope, ServerVersion, Snapshot,
 };
 use crate::cluster::sync_records::SyncRecord;
 use crate::text::json::escape_json;
+use crate::text::quoted::quote;
+
+use super::redaction::{Digests, Redactor};
 
 /// `apiVersion` of the document.
 const API_VERSION: &str = "gpustack-ha/v1";
@@ -224,7 +228,7 @@ impl Frame {
         }
         Err(InputError::new(format!(
             "a snapshot of version {}; {API_VERSION} is known",
-            sanitize(&self.api_version)
+            quote(&self.api_version)
         ))
         .with_hint(
             "read it with the version of this tool that wrote it, or write it again with this one",
@@ -268,7 +272,14 @@ impl Frame {
 ///
 /// # Errors
 /// Fails if `out` cannot be written.
-pub fn write(snapshot: &Snapshot, out: &mut dyn Write) -> io::Result<()> {
+pub fn write(snapshot: &Snapshot, digests: Digests, out: &mut dyn Write) -> io::Result<()> {
+    let mut snapshot = Cow::Borrowed(snapshot);
+    if digests == Digests::Omitted {
+        snapshot.to_mut().objects.omit_digests();
+        Arc::make_mut(&mut snapshot.to_mut().sync_records).omit_digests();
+    }
+    let snapshot = &*snapshot;
+
     let cluster = Cluster {
         context: snapshot.context.clone(),
         server: snapshot.server.clone(),
@@ -313,8 +324,11 @@ pub fn write(snapshot: &Snapshot, out: &mut dyn Write) -> io::Result<()> {
         list.end(",")?;
     }
     let mut list = ListWriter::begin("items", out)?;
+    let mut redactor = Redactor::new(digests);
     for kind in Kind::ALL {
-        snapshot.objects.for_each_json_line(*kind, |line| list.write_item(&line))?;
+        snapshot
+            .objects
+            .for_each_json_line(*kind, |line| list.write_item(&redactor.redact(line)?))?;
     }
     list.end("")?;
     out.write_all(b"}\n")?;

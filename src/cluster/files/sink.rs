@@ -15,10 +15,11 @@ use super::terminal::TerminalLine;
 use crate::cluster::change_lookups::NamesByKind;
 use crate::cluster::config_maps::{ConfigMap, NodeGroup};
 use crate::cluster::hint::Hint;
-use crate::cluster::input_error::{InputError, sanitize};
+use crate::cluster::input_error::InputError;
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::sync_records::{self, SyncRecord};
+use crate::text::quoted::quote;
 
 /// Hint for a document that is not a Kubernetes object.
 pub(super) const MISSING_KIND_HINT: &str =
@@ -208,7 +209,7 @@ fn classify(head: &Head) -> Result<DocumentClass, InputError> {
     let message = match (api_version, kind) {
         ("", "") => Some("no apiVersion and no kind: not a Kubernetes object".to_owned()),
         (_, "") => Some("no kind: not a Kubernetes object".to_owned()),
-        ("", _) => Some(format!("{} without apiVersion", sanitize(kind))),
+        ("", _) => Some(format!("{} without apiVersion", quote(kind))),
         _ => None,
     };
     if let Some(message) = message {
@@ -226,7 +227,7 @@ fn classify(head: &Head) -> Result<DocumentClass, InputError> {
             DocumentClass::List(Kind::from_type_meta(api_version, item))
         }
         _ if let Some(intended) = super::misspellings::intended_kind(api_version, kind) => {
-            let message = format!("{} has no kind {}", sanitize(api_version), sanitize(kind));
+            let message = format!("{} has no kind {}", quote(api_version), quote(kind));
             let hint = format!(
                 "did you mean apiVersion: {} and kind: {}?",
                 intended.api_version(),
@@ -515,7 +516,7 @@ impl<'a> Sink<'a> {
                 {
                     let error = InputError::new(format!(
                         "this {} is one page of a longer list (metadata.{field} is set)",
-                        sanitize(head.kind())
+                        quote(head.kind())
                     ));
                     return Err(document.with_position(
                         error.with_hint("capture the whole list, without a limit"),

@@ -1003,7 +1003,7 @@ fn binary_input_is_rejected() {
     "#);
     insta::assert_snapshot!(error_text("kind: Pod\napiVersion: v1\nmetadata: {name: \"\\u001b[31m\", \
         labels: 1}\n"), @r#"
-    cannot read in.yaml, line 3, column 40: Pod �[31m: metadata.labels: expected an object, found the number 1
+    cannot read in.yaml, line 3, column 40: Pod [31m: metadata.labels: expected an object, found the number 1
       3 | metadata: {name: "\u001b[31m", labels: 1}
         |                                        ^
     hint: the API server would reject this object too: correct the field or capture the object again

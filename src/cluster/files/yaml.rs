@@ -15,10 +15,12 @@ use super::node::{SpannedValue, TypeMismatch, ValueData};
 use super::sink::{Head, ListContext, MISSING_KIND_HINT, RawObject, Sink};
 use super::terminal::TerminalLine;
 use super::{CODE_FENCE_HINT, LOGS_END, LOGS_START};
-use crate::cluster::input_error::{InputError, sanitize};
+use crate::cluster::input_error::InputError;
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::position::Position;
+use crate::text::escape;
+use crate::text::quoted::quote;
 
 /// Maximum nesting depth. It equals serde_json's limit, and is well above what Kubernetes types
 /// need.
@@ -208,21 +210,21 @@ fn syntax_error(error: &serde_saphyr::Error, text: &str, start: Position) -> Inp
             let found = match (unexpected.as_str(), unexpected.strip_prefix("string ")) {
                 ("sequence", _) => "a list".to_owned(),
                 ("map", _) => "an object".to_owned(),
-                (_, Some(text)) => format!("the text {}", sanitize(text)),
-                (other, None) => sanitize(other),
+                (_, Some(text)) => format!("the text {}", quote(text)),
+                (other, None) => quote(other),
             };
             InputError::new(format!("expected {expected}, found {found}"))
                 .with_hint(MISSING_KIND_HINT)
         }
         (Error::DuplicateMappingKey { key, .. }, _) => InputError::new(format!(
             "the field {} is there twice",
-            sanitize(key.as_deref().unwrap_or_default())
+            quote(key.as_deref().unwrap_or_default())
         )),
         (other, _) => {
             let message = other.to_string();
             let message =
                 message.split_once(" at line ").map_or(message.as_str(), |(message, _)| message);
-            InputError::new(format!("not YAML: {}", sanitize(message)))
+            InputError::new(format!("not YAML: {}", escape(message, false)))
         }
     };
     let position = error

@@ -9,11 +9,11 @@ use serde::de::value::Error;
 
 use super::decode::{BodyReceiver, ListPage, MAX_OBJECT_BYTES, MIN_REPARSE_BYTES};
 use super::fault::RequestError;
-use crate::cluster::connect::sanitize;
 use crate::cluster::objects::Pod;
 use crate::cluster::protobuf::fields::{LIST_META, POD};
 use crate::cluster::protobuf::wire::{Payload, read_field, read_varint, try_read_field};
 use crate::cluster::protobuf::{MAGIC, Message, message_deserializer};
+use crate::text::quoted::quote;
 
 pub(super) const MEDIA_TYPE: &str = "application/vnd.kubernetes.protobuf";
 
@@ -125,7 +125,7 @@ impl BinaryDecoder {
                             if kind != "PodList" {
                                 return Err(format!(
                                     "the server sends a {} instead of a PodList",
-                                    sanitize(&kind)
+                                    quote(&kind)
                                 ));
                             }
                             self.saw_kind = true;
@@ -135,7 +135,7 @@ impl BinaryDecoder {
                         Some((3, Payload::Bytes(encoding))) if !encoding.is_empty() => {
                             return Err(format!(
                                 "the list is encoded as {}",
-                                sanitize(&String::from_utf8_lossy(encoding))
+                                quote(&String::from_utf8_lossy(encoding))
                             ));
                         }
                         Some(_) => {}

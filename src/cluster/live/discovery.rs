@@ -6,9 +6,10 @@ use super::ApiReader;
 use super::decode::BufferedJson;
 use super::fault::{ErrorResponse, RequestError};
 use super::paths::percent_encode;
-use crate::cluster::connect::{ConnectError, Unreachable, sanitize};
+use crate::cluster::connect::{ConnectError, Unreachable};
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::{NotReadReason, ServerVersion};
+use crate::text::quoted::quote;
 
 /// API groups that every cluster serves. A 404 for one of them did not come from an API server.
 const REQUIRED_GROUPS: [&str; 3] = ["", "apps", "batch"];
@@ -25,7 +26,7 @@ impl ApiReader {
             git_version: String,
         }
         match self.get_with_retries("/version", BufferedJson::<Version>::default).await {
-            Ok(version) => Ok(Some(ServerVersion { git_version: sanitize(&version.git_version) })),
+            Ok(version) => Ok(Some(ServerVersion { git_version: quote(&version.git_version) })),
             Err(RequestError::Refused(refusal)) if refusal.is_throttling() => {
                 Err(ConnectError::Unreachable {
                     server: self.connection.server.clone(),
@@ -125,7 +126,7 @@ impl ApiReader {
                 return Err(failed());
             }
             if may_serve {
-                let version = sanitize(&group_version);
+                let version = quote(&group_version);
                 return Err(format!(
                     "the server has {} in {version}, not in {}",
                     info.plural,

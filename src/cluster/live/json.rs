@@ -6,9 +6,9 @@ use serde::de::IgnoredAny;
 
 use super::decode::{BodyReceiver, ListPage, MAX_OBJECT_BYTES, MIN_REPARSE_BYTES};
 use super::fault::RequestError;
-use crate::cluster::connect::sanitize;
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::parse_first;
+use crate::text::quoted::quote;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -144,7 +144,7 @@ impl JsonDecoder {
                                 if kind != expected {
                                     break Err(format!(
                                         "the server sends a {} instead of a {expected}",
-                                        sanitize(&kind)
+                                        quote(&kind)
                                     ));
                                 }
                                 self.saw_kind = true;

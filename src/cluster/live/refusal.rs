@@ -1,7 +1,7 @@
 //! Interprets the API server's refusal to write an object. Only this module reads its messages.
 
 use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause};
-use crate::cluster::connect::sanitize;
+use crate::text::quoted::quote;
 
 use super::fault::{ErrorResponse, StatusCause};
 
@@ -58,7 +58,7 @@ pub(super) fn classify(
         }
         _ => return Refusal::NoVerdict,
     };
-    Refusal::Rejected(Rejection::new(cause, sanitize(&id.to_string()), sanitize(&why)))
+    Refusal::Rejected(Rejection::new(cause, quote(&id.to_string()), quote(&why)))
 }
 
 fn denied(message: &str) -> (RejectionCause, String) {

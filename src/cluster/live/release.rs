@@ -14,8 +14,9 @@ use super::ApiReader;
 use super::decode::BufferedJson;
 use super::fault::RequestError;
 use super::paths::percent_encode;
-use crate::cluster::connect::{ConnectError, sanitize};
+use crate::cluster::connect::ConnectError;
 use crate::cluster::snapshot::NotReadReason;
+use crate::text::quoted::quote;
 
 /// Maximum size in bytes of a response with one Secret, which etcd limits to 1.5 MB.
 const MAX_RESPONSE_BYTES: usize = 4 << 20;
@@ -116,7 +117,7 @@ impl ApiReader {
             release: release.to_owned(),
             namespace: namespace.to_owned(),
         })?;
-        decode_values(&packed).map_err(|message| ReleaseError::Other(sanitize(&message)))
+        decode_values(&packed).map_err(|message| ReleaseError::Other(quote(&message)))
     }
 }
 

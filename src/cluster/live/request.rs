@@ -16,8 +16,9 @@ use super::decode::{BodyReceiver, MAX_DOCUMENT_BYTES};
 use super::dry_run::ReadOnlyRequest;
 use super::fault::{ErrorResponse, RequestError, StatusCause};
 use super::{ApiReader, RequestStats};
-use crate::cluster::connect::{ConnectError, sanitize};
+use crate::cluster::connect::ConnectError;
 use crate::cluster::protobuf::fields::STATUS;
+use crate::text::quoted::quote;
 
 impl ApiReader {
     /// Sends a GET request, and retries transient failures.
@@ -103,7 +104,7 @@ impl ApiReader {
                 || "no content type".into(),
                 |value| String::from_utf8_lossy(value.as_bytes()),
             );
-            let message = format!("it answers {} instead of JSON", sanitize(&content_type));
+            let message = format!("it answers {} instead of JSON", quote(&content_type));
             return Err(self.not_an_api_server(message));
         }
         self.server_reached.store(true, Ordering::Relaxed);
@@ -165,9 +166,9 @@ impl ApiReader {
             .flat_map(|details| &details.causes)
             .any(|cause| cause.reason == "DisruptionBudget");
         let message = match &from_api_server {
-            Some(Status { message: Some(message), .. }) => sanitize(message),
+            Some(Status { message: Some(message), .. }) => quote(message),
             _ if text.is_empty() => "nothing more".to_owned(),
-            _ => sanitize(&String::from_utf8_lossy(&text)),
+            _ => quote(&String::from_utf8_lossy(&text)),
         };
         let server = || self.connection.server.clone();
         if status == StatusCode::UNAUTHORIZED {
@@ -191,7 +192,7 @@ impl ApiReader {
         {
             // The query of a login page may hold a secret.
             let location = String::from_utf8_lossy(location.as_bytes());
-            let target = sanitize(location.split('?').next().unwrap_or_default());
+            let target = quote(location.split('?').next().unwrap_or_default());
             return self.not_an_api_server(format!("it redirects to {target} ({status})"));
         }
         if status.is_redirection() || message.contains("HTTP request to an HTTPS server") {
@@ -249,5 +250,5 @@ fn root_cause(error: &(dyn std::error::Error + 'static)) -> String {
         (*error).source()
     })
     .last();
-    sanitize(&last.map(ToString::to_string).unwrap_or_default())
+    quote(&last.map(ToString::to_string).unwrap_or_default())
 }

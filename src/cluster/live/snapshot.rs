@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 use futures::StreamExt;
 
 use super::{ApiReader, ListError};
+use crate::cluster::connect::ConnectError;
 use crate::cluster::connect::slots::MAX_STREAMS;
-use crate::cluster::connect::{ConnectError, sanitize};
 use crate::cluster::kinds::Kind;
 use crate::cluster::listings::Listings;
 use crate::cluster::progress::ProgressLine;
 use crate::cluster::snapshot::{NotRead, NotReadReason, Scope, Snapshot, SnapshotSource};
+use crate::text::quoted::quote;
 
 impl ApiReader {
     /// Starts a snapshot: fetches the server version, and reads `first` as [`ApiReader::read`]
@@ -28,7 +29,7 @@ impl ApiReader {
             server: Some(self.connection.server.clone()),
             ..Snapshot::default()
         };
-        let _progress = self.show_progress(format!("asking {}", sanitize(&self.connection.server)));
+        let _progress = self.show_progress(format!("asking {}", quote(&self.connection.server)));
         let reading = async { Ok(self.read_scopes(first, &mut snapshot).await) };
         let (version, read) = tokio::try_join!(self.version(), reading)?;
         snapshot.server_version = version;

@@ -41,8 +41,8 @@ slim! {
     struct WebhookClientConfig {
         /// Set for a webhook behind a Service.
         service: Option<ServiceReference>,
-        /// Set for a webhook that is called by URL.
-        url: Option<String>,
+        /// Set for a webhook that is called by URL: its scheme, host and port.
+        url via UrlOrigin: Option<String>,
     }
 
     /// A reference to a Service.
@@ -147,5 +147,22 @@ impl CustomResourceDefinition {
             return None;
         }
         conversion.webhook.as_ref()?.client_config.service.as_ref()
+    }
+}
+
+/// Returns the scheme, host and port of a URL. Its other parts may be secret.
+pub(super) fn url_origin(url: &str) -> String {
+    let (scheme, rest) = url.split_at(url.find("://").map_or(0, |index| index + "://".len()));
+    let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
+    format!("{scheme}{}", authority.rsplit('@').next().unwrap_or_default())
+}
+
+/// A URL of which only the origin is kept.
+#[derive(Debug, serde::Deserialize)]
+pub struct UrlOrigin(String);
+
+impl From<UrlOrigin> for Option<String> {
+    fn from(url: UrlOrigin) -> Self {
+        Some(url_origin(&url.0))
     }
 }

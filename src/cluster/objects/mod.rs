@@ -10,6 +10,7 @@
 mod affinity;
 mod annotations;
 mod budgets;
+pub(crate) mod command_lines;
 mod common;
 mod creation;
 mod devices;
@@ -62,7 +63,9 @@ pub use serving::*;
 pub use start_times::*;
 pub use storage::*;
 pub use template_digest::{DigestedTemplate, TemplateDigest};
-pub(crate) use template_digest::{RESTARTED_AT, is_default as is_default_in_template};
+pub(crate) use template_digest::{
+    RESTARTED_AT, is_default as is_default_in_template, without_full_digest,
+};
 pub(crate) use template_facts::config_sources;
 pub use template_facts::{ReloaderFacts, SecurityFacts};
 pub use volumes::*;
@@ -78,6 +81,7 @@ pooled!(
     ObjectMeta,
     Option<Probe>,
     PodSpec,
+    crate::text::quoted::Quoted,
     ResourceRequirements,
     SecurityContext,
     Vec<Condition>: shrink_to_fit,

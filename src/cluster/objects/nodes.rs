@@ -2,6 +2,7 @@
 //! NodeClaims and NodePools, and Cluster API Machines.
 
 use crate::cluster::shared::Shared;
+use crate::text::quoted::Quoted;
 
 use super::slim::slim;
 use super::{Condition, Meta, ResourceList, SelectorRequirement, StringMap, Time};
@@ -58,7 +59,7 @@ slim! {
         status: Shared<String>,
         reason: Shared<String>,
         /// The text is untrusted.
-        message: Shared<String>,
+        message: Shared<Quoted>,
         /// When the kubelet last reported it.
         last_heartbeat_time: Time,
         /// Older snapshots lack it.

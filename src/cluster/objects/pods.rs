@@ -6,6 +6,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::shared::Shared;
+use crate::text::quoted::Quoted;
 
 use super::slim::slim;
 use super::start_times::{StartTimes, TimedConditions, TimedContainers};
@@ -23,7 +24,7 @@ slim! {
     struct WrittenStatus {
         phase: Shared<String>,
         reason: Shared<String>,
-        message: Shared<String>,
+        message: Shared<Quoted>,
         conditions: TimedConditions,
         container_statuses: TimedContainers,
         init_container_statuses: TimedContainers,
@@ -41,7 +42,7 @@ slim! {
         /// Why the pod has failed, such as `Evicted`. Older snapshots lack it.
         reason: Shared<String>,
         /// A description of that failure. The text is untrusted.
-        message: Shared<String>,
+        message: Shared<Quoted>,
         conditions: Shared<Vec<Condition>>,
         /// State of the containers.
         container_statuses: Shared<Vec<ContainerStatus>>,
@@ -100,7 +101,7 @@ slim! {
         /// Such as `CrashLoopBackOff`, `ImagePullBackOff`.
         reason: String,
         /// The kubelet's explanation. The text is untrusted, and older snapshots lack it.
-        message: String,
+        message: Shared<Quoted>,
     }
 
     /// A status condition.
@@ -111,7 +112,7 @@ slim! {
         /// Machine-readable reason.
         reason: Shared<String>,
         /// Human-readable message; untrusted text.
-        message: Shared<String>,
+        message: Shared<Quoted>,
     }
 }
 

@@ -14,6 +14,7 @@ use serde::de::{SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::cluster::shared::Shared;
+use crate::text::quoted::Quoted;
 
 use super::slim::slim;
 use super::{
@@ -73,7 +74,7 @@ slim! {
         kind as "type": Shared<String>,
         status: Shared<String>,
         reason: Shared<String>,
-        message: Shared<String>,
+        message: Shared<Quoted>,
         last_transition_time: Time,
     }
 

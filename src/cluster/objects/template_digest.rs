@@ -1,5 +1,8 @@
 //! A checksum of the parts of a pod template that snapshots drop, such as `env`. It tells whether
 //! a manifest restarts a workload, without keeping those parts.
+//!
+//! A checksum would confirm a guessed password. So a template with credentials has two,
+//! `v2:FULL~MASKED`, and a snapshot keeps only `v2:~MASKED`.
 
 use std::hash::{Hash, Hasher};
 
@@ -10,6 +13,7 @@ use serde_json::Value;
 use crate::cluster::listing::{CopyOnWrite, Listing};
 use crate::cluster::listings::Listings;
 use crate::cluster::shared;
+use crate::text::credentials;
 
 use super::slim::Slim;
 use super::{Meta, PodSpec, PodTemplate, ReloaderFacts};
@@ -22,6 +26,12 @@ const OMITTED: &str = "v2:omitted";
 
 /// The prefix of digests of [`Rule::Current`].
 const VERSION: &str = "v2:";
+
+/// The start of a digest that does not cover the credentials of its template.
+const MASKED_VERSION: &str = "v2:~";
+
+/// The end of a digest that equals that of a snapshot, although its credentials may have changed.
+const MAY_DIFFER: char = '?';
 
 pub(crate) const RESTARTED_AT: &str = "kubectl.kubernetes.io/restartedAt";
 
@@ -60,14 +70,39 @@ impl Rule {
         }
     }
 
-    fn hash(self, mut template: Value) -> String {
+    fn hash(self, template: &mut Value) -> String {
         if let Some(spec) = template.get_mut("spec").and_then(Value::as_object_mut) {
             spec.retain(|field, _| !self.is_kept(field));
         }
-        // Half of the bits are enough to notice a change, and reveal less about the content.
-        let bits = digest(self, &template, "", "").unwrap_or(0) >> 32;
-        format!("{}{bits:08x}", if self == Self::Current { VERSION } else { "" })
+        let bits = shorten(digest(self, template, "", "").unwrap_or(0));
+        format!("{}{bits}", if self == Self::Current { VERSION } else { "" })
     }
+}
+
+/// Returns the digest of a template, followed by that without its credentials if it has any.
+fn hash_with_masked(mut template: Value) -> String {
+    let full = Rule::Current.hash(&mut template);
+    if !credentials::mask_object(&mut template) {
+        return full;
+    }
+    format!("{full}~{}", Rule::Current.hash(&mut template).trim_prefix(VERSION))
+}
+
+/// Returns a digest, or its JSON, as a snapshot keeps it.
+pub(crate) fn without_full_digest(digest: &str) -> String {
+    match (digest.split_once(VERSION), digest.split_once('~')) {
+        (Some((start, _)), Some((_, masked))) => format!("{start}{MASKED_VERSION}{masked}"),
+        _ => digest.to_owned(),
+    }
+}
+
+pub(super) fn checksum(text: &str) -> String {
+    shorten(mix(0, text.as_bytes()))
+}
+
+/// Half of the bits are enough to notice a change, and reveal less about the content.
+fn shorten(hash: u64) -> String {
+    format!("{:08x}", hash >> 32)
 }
 
 /// The digest of a workload's pod template.
@@ -86,14 +121,35 @@ impl TemplateDigest {
     fn finish(&mut self, workload: &Meta) {
         if let Some(mut template) = self.source.take() {
             workload.managed_fields.template_edits().for_each(|it| it.remove_from(&mut template));
-            (self.value, self.computed) = (Rule::Current.hash(*template), true);
+            (self.value, self.computed) = (hash_with_masked(*template), true);
         }
     }
 
     /// Returns the digest of a manifest's template, for a comparison with this one.
     pub(crate) fn of_manifest(&self, template: &Value) -> Self {
-        let rule = if self.is_known() && !self.is_current() { Rule::First } else { Rule::Current };
-        Self { value: rule.hash(template.clone()), ..Self::default() }
+        let mut template = template.clone();
+        let value = if self.value.starts_with(MASKED_VERSION) {
+            without_full_digest(&hash_with_masked(template))
+        } else if self.value.contains('~') {
+            hash_with_masked(template)
+        } else if self.is_known() && !self.is_current() {
+            Rule::First.hash(&mut template)
+        } else {
+            Rule::Current.hash(&mut template)
+        };
+        Self { value, ..Self::default() }
+    }
+
+    /// Makes a manifest's digest differ from `old` if only credentials could tell them apart.
+    pub(crate) fn doubt_credentials(&mut self, old: &Self) {
+        if self == old && self.value.starts_with(MASKED_VERSION) {
+            self.value.push(MAY_DIFFER);
+        }
+    }
+
+    /// Returns whether [`Self::doubt_credentials`] has changed it.
+    pub(crate) fn is_doubted(&self) -> bool {
+        self.value.ends_with(MAY_DIFFER)
     }
 
     /// Returns a digest that differs from this one.
@@ -348,6 +404,27 @@ mod tests {
             "dnsPolicy: ClusterFirst, securityContext: {}, restartPolicy: Always",
         );
         assert!(manifest.is_known() && !manifest.differs_from(&stored));
+    }
+
+    #[test]
+    fn a_snapshot_confirms_no_credential_but_notices_other_changes() {
+        let template = |level, password| {
+            let env = [("LEVEL", level), ("DB_PASSWORD", password)];
+            let env = env.map(|(name, value)| serde_json::json!({"name": name, "value": value}));
+            serde_json::json!({"spec": {"containers": [{"env": env}]}})
+        };
+        let digest = |value| TemplateDigest { value, ..TemplateDigest::default() };
+        let full = digest(hash_with_masked(template("1", "a")));
+        assert!(!full.differs_from(&full.of_manifest(&template("1", "a"))));
+        assert!(full.differs_from(&full.of_manifest(&template("1", "b"))));
+
+        let saved = digest(without_full_digest(&full.value));
+        assert_eq!(saved.value, without_full_digest(&hash_with_masked(template("1", "b"))));
+        for (level, is_doubted) in [("1", true), ("2", false)] {
+            let mut new = saved.of_manifest(&template(level, "a"));
+            new.doubt_credentials(&saved);
+            assert!(saved.differs_from(&new) && new.is_doubted() == is_doubted);
+        }
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! Workload controllers and HorizontalPodAutoscalers.
 
 use crate::cluster::shared::Shared;
+use crate::text::quoted::Quoted;
 
 use super::WrittenCondition;
 use super::slim::slim;
@@ -88,7 +89,7 @@ slim! {
         status: Shared<String>,
         reason: Shared<String>,
         /// The text is untrusted.
-        message: String,
+        message: Shared<Quoted>,
         /// For `Progressing`, the last time at which the rollout advanced.
         last_update_time: Time,
         last_transition_time: Time,

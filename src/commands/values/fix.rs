@@ -3,9 +3,10 @@
 use std::io::{self, BufRead, IsTerminal, Write};
 use std::path::PathBuf;
 
-use similar::TextDiff;
+use similar::{ChangeTag, TextDiff};
 
 use crate::commands::common::failure::Failure;
+use crate::text::credentials::{self, HIDDEN};
 use crate::text::escape;
 use crate::values::fix::FixResult;
 use crate::values::source::SourceFile;
@@ -50,13 +51,33 @@ pub(super) fn offer_fixes(
     Ok(true)
 }
 
-/// Returns a unified diff, as `diff -u` prints it.
+/// Returns a unified diff without credentials. Any value may be one, so unchanged lines show only
+/// their keys.
 fn unified_diff(old: &SourceFile, new: &SourceFile) -> String {
-    let diff = TextDiff::from_lines(&old.text, &new.text)
-        .unified_diff()
-        .header(&old.name, &new.name)
-        .to_string();
-    diff.lines().map(|line| format!("{}\n", escape(line, false))).collect()
+    if old.text == new.text {
+        return String::new();
+    }
+    let mut lines = vec![format!("--- {}", old.name), format!("+++ {}", new.name)];
+    for hunk in TextDiff::from_lines(&old.text, &new.text).unified_diff().iter_hunks() {
+        lines.push(hunk.header().to_string());
+        for change in hunk.iter_changes() {
+            let line = match change.old_index() {
+                Some(index) => old.masked_line(index),
+                None => new.masked_line(change.new_index().unwrap_or_default()),
+            };
+            let line = if change.tag() == ChangeTag::Equal { without_value(&line) } else { line };
+            lines.push(format!("{}{line}", change.tag()));
+        }
+    }
+    lines.iter().map(|line| format!("{}\n", escape(line, false))).collect()
+}
+
+fn without_value(line: &str) -> String {
+    let line = line.trim_end();
+    match credentials::split_line(line) {
+        (_, "") => line.to_owned(),
+        (_, value) => format!("{}{HIDDEN}", line.trim_suffix(value)),
+    }
 }
 
 fn confirm() -> bool {

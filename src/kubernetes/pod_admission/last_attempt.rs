@@ -10,6 +10,7 @@ use crate::cluster::objects::ReplicaSet;
 use crate::cluster::objects::WrittenCondition;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::admission;
+use crate::text::quoted::Quoted;
 
 /// Fragments of the error messages of the admission plugins that are simulated here.
 const SIMULATED_ERRORS: [&str; 6] = [
@@ -22,7 +23,7 @@ const SIMULATED_ERRORS: [&str; 6] = [
 ];
 
 /// Returns the error that rejected the ReplicaSet's last pod.
-pub(crate) fn creation_error(set: &ReplicaSet) -> Option<&str> {
+pub(crate) fn creation_error(set: &ReplicaSet) -> Option<&Quoted> {
     Some(&failed_creation(set)?.message)
 }
 
@@ -42,13 +43,14 @@ pub(in crate::kubernetes) fn obstacle(
 ) -> Option<AdmissionObstacle> {
     // The condition carries only the API server's message, without a status code.
     let (message, meta) = (creation_error(set)?, &set.metadata);
+    let text = message.unshortened();
     // The controller backs off for minutes, so the cause may already be fixed.
     if !snapshot.admission_assumed
-        && SIMULATED_ERRORS.iter().any(|fragment| message.contains(fragment))
+        && SIMULATED_ERRORS.iter().any(|fragment| text.contains(fragment))
     {
         return None;
     }
-    if message.contains("exceeded quota") {
+    if text.contains("exceeded quota") {
         // Evicting the old pod frees its quota, which may be enough.
         return snapshot.quotas.loaded_in_namespace(&meta.namespace).is_empty().then(|| {
             AdmissionObstacle::Undecided {
@@ -59,7 +61,7 @@ pub(in crate::kubernetes) fn obstacle(
         });
     }
     let (webhooks, unread) = admission::all_webhooks(snapshot);
-    if let Some(WebhookCall::Failed(name)) = WebhookCall::from_message(message)
+    if let Some(WebhookCall::Failed(name)) = WebhookCall::from_message(text)
         && webhooks.is_empty()
         && let Some(missing) = unread.into_iter().next()
     {
@@ -69,7 +71,7 @@ pub(in crate::kubernetes) fn obstacle(
         });
     }
     // `webhook_failures` decides whether a webhook behind a Service still fails.
-    let transient = match WebhookCall::from_message(message) {
+    let transient = match WebhookCall::from_message(text) {
         Some(WebhookCall::Failed(name)) => {
             !webhooks.is_empty()
                 && webhooks.iter().all(|known| {

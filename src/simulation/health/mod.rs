@@ -17,6 +17,7 @@ use crate::kubernetes::health::{self, PodFault};
 use crate::kubernetes::pod_admission::last_attempt;
 use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
 use crate::kubernetes::{clock, startup};
+use crate::text::quoted::Quoted;
 
 /// The number of recent rejections by a kubelet that show a loop. A reboot leaves one or two.
 const MIN_REJECTIONS: usize = 3;
@@ -59,7 +60,7 @@ pub(crate) enum Symptom<'a> {
     /// A kubelet has refused to run this pod.
     Rejected(&'a Pod),
     /// Pods are missing. Only a ReplicaSet records the error.
-    NotCreated(Option<&'a str>),
+    NotCreated(Option<&'a Quoted>),
     /// The `Progressing` condition of a Deployment that reports a failure.
     RolloutFailed(&'a DeploymentCondition),
     /// Its controller has not acted on its last change.
@@ -287,7 +288,7 @@ impl<'a> WorkloadPods<'a> {
         rejected.into_iter().max_by_key(|pod| pod.status.start_time)
     }
 
-    fn creation_error(&self) -> Option<&'a str> {
+    fn creation_error(&self) -> Option<&'a Quoted> {
         let WorkloadKey { kind, namespace, name } = &self.key;
         let sets = &self.snapshot.replica_sets;
         if *kind == WorkloadKind::ReplicaSet {

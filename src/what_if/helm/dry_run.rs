@@ -11,10 +11,10 @@ use tokio::process::Command;
 
 use crate::cluster::change_lookups::{HelmUpgrade, UncheckedPart};
 use crate::cluster::connect::flags::ConnectionFlags;
-use crate::cluster::connect::sanitize;
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::names::{is_label_value, is_qualified_name};
 use crate::simulation::apply::edit::array_items;
+use crate::text::quoted::quote;
 
 use super::command::HelmCommand;
 use super::mask::mask;
@@ -82,7 +82,7 @@ pub(in crate::what_if) async fn dry_run(
         Err(RunError::Failed(errors)) => {
             let error = errors.split_once("Error: ").map_or(&*errors, |(_, it)| it);
             let values = Vec::from_iter(values.into_iter().chain(flags.token.clone()));
-            Err(format!("Helm fails: {}", sanitize(&mask(error, &values))))
+            Err(format!("Helm fails: {}", quote(&mask(error, &values))))
         }
     }
 }

@@ -6,10 +6,9 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use serde_json::Value;
 
-use crate::cluster::connect::sanitize;
 use crate::simulation::apply::edit::array_items;
-
-const HIDDEN: &str = "…";
+use crate::text::credentials::{self, HIDDEN};
+use crate::text::quoted::quote;
 
 /// Length from which a value is replaced even without quotes. A shorter one, such as `3`, would
 /// match all over a message.
@@ -80,7 +79,7 @@ fn spellings(value: &str) -> Vec<String> {
         BASE64_STANDARD.encode(value),
     ];
     let lines = value.lines().map(|it| it.trim().to_owned());
-    whole.into_iter().chain(lines).flat_map(|it| [sanitize(&it), it]).collect()
+    whole.into_iter().chain(lines).flat_map(|it| [quote(&it), it]).collect()
 }
 
 /// Replaces the values, and the credentials in URLs.
@@ -95,7 +94,7 @@ pub(in crate::what_if) fn mask(message: &str, values: &[String]) -> String {
         let is_start = |at: &usize| secrets.iter().any(|it| it.starts_with(&cut[*at..]));
         message = format!("{}{HIDDEN}", &cut[..starts.find(is_start).unwrap_or(cut.len())]);
     }
-    secrets.iter().fold(message, |message, secret| replace(&message, secret))
+    credentials::mask(&secrets.iter().fold(message, |message, secret| replace(&message, secret)))
 }
 
 fn replace(message: &str, secret: &str) -> String {

@@ -89,7 +89,8 @@ pub(super) fn redact_command(line: &str) -> String {
             None => (*word).to_owned(),
         }
     });
-    Vec::from_iter(shown.chain((end < words.len()).then(|| "…".to_owned()))).join(" ")
+    let shown: Vec<String> = shown.chain((end < words.len()).then(|| "…".to_owned())).collect();
+    crate::text::credentials::mask(&shown.join(" "))
 }
 
 /// Returns the existing objects that `KIND/NAME…` or `KIND NAME…` refers to.

@@ -115,7 +115,7 @@ impl Cluster {
 
     pub fn generate(&self) -> Outcome<Advice> {
         let mut file = NamedTempFile::with_suffix(".json").expect("a temporary file");
-        files::write(&self.snapshot, &mut file).expect("a snapshot");
+        files::write(&self.snapshot, files::Digests::Kept, &mut file).expect("a snapshot");
         let output = Command::new(env!("CARGO_BIN_EXE_kubectl-gpustack_ha"))
             .args(["values", "generate", "-f"])
             .arg(file.path())
@@ -297,7 +297,7 @@ impl Cluster {
         let hard = limits(used + free);
 
         let mut bytes = Vec::new();
-        files::write(&self.snapshot, &mut bytes).expect("a snapshot");
+        files::write(&self.snapshot, files::Digests::Kept, &mut bytes).expect("a snapshot");
         let mut saved: Value = serde_json::from_slice(&bytes).expect("JSON");
         // A manifest cannot set a status.
         saved["items"].as_array_mut().expect("objects").push(json!({"apiVersion": "v1", "kind": "ResourceQuota",

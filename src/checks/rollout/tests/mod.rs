@@ -361,7 +361,7 @@ fn only_a_changed_template_restarts() {
     let next = |value| manifest("Deployment", "web", 1, &pod(value), "{}").to_string();
     let read = snapshot(&Cluster::new(2).web(&[0], &pod("hunter2"), "{}").text());
     let mut saved = Vec::new();
-    files::write(&read, &mut saved).unwrap();
+    files::write(&read, files::Digests::Kept, &mut saved).unwrap();
     let saved = String::from_utf8(saved).unwrap();
     assert!(!saved.contains("hunter2") && !saved.contains("MODE"));
     for snapshot in [&read, &from_file(&saved)] {

@@ -219,7 +219,7 @@ fn an_error_in_one_namespace_leaves_the_others_read() {
 #[test]
 fn a_saved_snapshot_keeps_an_omission() {
     let mut saved = Vec::new();
-    write(&folder(&[("pdb.yaml", FORBIDDEN.as_bytes())]), &mut saved).unwrap();
+    write(&folder(&[("pdb.yaml", FORBIDDEN.as_bytes())]), Digests::Kept, &mut saved).unwrap();
     assert!(load_as_complete(str::from_utf8(&saved).unwrap()).budgets.all().is_err());
 }
 
