@@ -3,7 +3,11 @@
 use std::fmt;
 use std::path::Path;
 
-use crate::cluster::objects::{Container, PodSpec};
+use crate::cluster::objects::command_lines::MILVUS_CACHES;
+use crate::cluster::objects::{Container, Pod, PodSpec, WorkloadKind};
+use crate::gpustack::tenants::{self, TenantOwner};
+
+use super::models::LEADER_WORKER_SET_NAME;
 
 /// Default data directories of common images and Helm charts. Subdirectories count too.
 const DATA_DIRECTORIES: &[&str] = &[
@@ -57,8 +61,31 @@ pub(crate) enum EmptyDirSummary<'a> {
 }
 
 /// Directories whose content a pod rebuilds when it starts.
-const SCRATCH_DIRECTORIES: &[&str] =
-    &["/csi", "/dev/shm", "/etc", "/run", "/tmp", "/var/cache", "/var/log", "/var/run", "/var/tmp"];
+const SCRATCH_DIRECTORIES: &[&str] = &[
+    "/csi",
+    "/dev/shm",
+    "/etc",
+    "/run",
+    "/tmp",
+    "/usr/local/etc",
+    "/var/cache",
+    "/var/log",
+    "/var/run",
+    "/var/tmp",
+    // Argo CD.
+    "/app/config",
+    "/helm-working-dir",
+    "/home/argocd",
+    // Istio's proxy.
+    "/var/lib/istio",
+    // The certificates of Kueue's visibility server.
+    "/visibility",
+    // Kyverno.
+    "/.sigstore",
+    // Vault and its agent.
+    "/home/vault",
+    "/vault/secrets",
+];
 
 /// Flags with which Prometheus, etcd, MongoDB, MySQL and VictoriaMetrics are given another data
 /// directory.
@@ -84,6 +111,13 @@ pub(crate) struct ClassifiedEmptyDir<'a> {
     pub content: EmptyDirContent,
 }
 
+impl ClassifiedEmptyDir<'_> {
+    /// Returns whether its mount was not read, but GPUStack's chart has scratch space of that name.
+    pub(crate) fn is_named_like_scratch(&self) -> bool {
+        self.path.is_none() && ["socket-dir", "tmp", "visibility"].contains(&self.name)
+    }
+}
+
 impl fmt::Display for ClassifiedEmptyDir<'_> {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(self.name)?;
@@ -104,15 +138,17 @@ const MONITORING_IMAGES: [&str; 9] = [
     "victoria",
 ];
 
-/// Returns whether all containers of a pod that mount a data directory belong to monitoring.
+/// Returns whether a pod mounts a known data directory, and only for monitoring.
 pub(crate) fn is_monitoring(spec: &PodSpec) -> bool {
     let has_data = |container: &&Container| {
         let mut mounts = container.volume_mounts.iter();
         mounts.any(|it| classify_mount(spec, container, &it.mount_path) > EmptyDirContent::Unknown)
     };
-    spec.containers.iter().filter(has_data).all(|container| {
-        container.image.split(['/', ':', '-']).any(|word| MONITORING_IMAGES.contains(&word))
-    })
+    let mut containers = spec.containers.iter().filter(has_data).peekable();
+    containers.peek().is_some()
+        && containers.all(|container| {
+            container.image.split(['/', ':', '-']).any(|word| MONITORING_IMAGES.contains(&word))
+        })
 }
 
 /// Parts of the image names of programs that keep their data in `/data`.
@@ -128,10 +164,47 @@ pub(crate) fn is_generic(spec: &PodSpec, volume: &ClassifiedEmptyDir<'_>) -> boo
         })
 }
 
-/// Classifies each emptyDir volume of a pod.
-pub(crate) fn classify_empty_dirs(spec: &PodSpec) -> Vec<ClassifiedEmptyDir<'_>> {
+/// Classifies each emptyDir volume of a pod, also by what its owner shows about it.
+pub(crate) fn classify_empty_dirs(pod: &Pod) -> Vec<ClassifiedEmptyDir<'_>> {
+    let mut volumes = classify_by_path(&pod.spec);
+    if volumes.is_empty() {
+        return volumes;
+    }
+
+    let is_instance =
+        tenants::classify_tenant(pod).is_some_and(|tenant| tenant.owner == TenantOwner::Instance);
+    // Its pods belong to StatefulSets, but only download their model.
+    let is_model = pod.metadata.labels.get_str(LEADER_WORKER_SET_NAME).is_some();
+    let has_no_other_store = pod.spec.claim_names().next().is_none()
+        && pod.metadata.controller().is_some_and(|owner| owner.kind == WorkloadKind::StatefulSet);
+    for volume in &mut volumes {
+        let is_unknown = volume.content == EmptyDirContent::Unknown && volume.path.is_some();
+        if is_instance && volume.name == "workspace" {
+            volume.content = EmptyDirContent::Data;
+        } else if is_unknown && (is_model || is_read_only(&pod.spec, volume.name)) {
+            volume.content = EmptyDirContent::Scratch;
+        } else if is_unknown && has_no_other_store && !is_in_memory(&pod.spec, volume.name) {
+            volume.content = EmptyDirContent::Data;
+        }
+    }
+    volumes
+}
+
+fn classify_by_path(spec: &PodSpec) -> Vec<ClassifiedEmptyDir<'_>> {
     let volumes = spec.volumes.iter().filter(|volume| volume.empty_dir.is_some());
     volumes.map(|volume| classify_volume(spec, &volume.name)).collect()
+}
+
+/// Returns whether only an init container writes to a volume, which a new pod then fills again.
+fn is_read_only(spec: &PodSpec, volume: &str) -> bool {
+    let sidecars = spec.init_containers.iter().filter(|container| container.is_sidecar());
+    let mut mounts = spec.containers.iter().chain(sidecars).flat_map(|it| it.volume_mounts.iter());
+    mounts.all(|mount| mount.name != volume || mount.read_only)
+}
+
+fn is_in_memory(spec: &PodSpec, volume: &str) -> bool {
+    let named = spec.volumes.iter().find(|other| other.name == volume);
+    named.and_then(|volume| volume.empty_dir.as_ref()).is_some_and(|dir| dir.medium == "Memory")
 }
 
 fn classify_volume<'a>(spec: &'a PodSpec, name: &'a str) -> ClassifiedEmptyDir<'a> {
@@ -154,9 +227,13 @@ fn mounts_were_read(spec: &PodSpec) -> bool {
     spec.containers.iter().chain(&spec.init_containers).any(|it| !it.volume_mounts.is_empty())
 }
 
-/// Summarizes the emptyDir volumes of a pod.
+/// Summarizes the emptyDir volumes of a pod template.
 pub(crate) fn summarize_empty_dirs(spec: &PodSpec) -> EmptyDirSummary<'_> {
-    let found = classify_empty_dirs(spec).into_iter().find_map(|it| match (it.content, it.path) {
+    summarize(classify_by_path(spec))
+}
+
+pub(crate) fn summarize(volumes: Vec<ClassifiedEmptyDir<'_>>) -> EmptyDirSummary<'_> {
+    let found = volumes.into_iter().find_map(|it| match (it.content, it.path) {
         (EmptyDirContent::Data | EmptyDirContent::ReplicatedData, Some(path)) => {
             Some(EmptyDirSummary::Data { volume: it.name, path })
         }
@@ -178,7 +255,7 @@ fn classify_mount(spec: &PodSpec, container: &Container, mount: &str) -> EmptyDi
     let within = |directories: &[&str]| directories.iter().any(is_inside);
     // Charts with a read-only root file system mount these inside the data directory.
     let scratch = ["cache", "log", "logs", "run", "tmp"].iter().any(|name| path.ends_with(name));
-    if scratch || within(SCRATCH_DIRECTORIES) {
+    if scratch || path.iter().any(|name| name == ".cache") || within(SCRATCH_DIRECTORIES) {
         EmptyDirContent::Scratch
     } else if !within(DATA_DIRECTORIES) && !holds_configured_directory(container, path) {
         let is_generated = ["conf", "config", "etc"].iter().any(|name| path.ends_with(name));
@@ -217,7 +294,7 @@ fn is_on_a_claim(spec: &PodSpec, mount: &Path) -> bool {
 
 /// Returns whether a container is a Milvus node that only caches the object store.
 fn is_cache(container: &Container) -> bool {
-    container.args.iter().any(|argument| ["querynode", "indexnode"].contains(&argument.as_str()))
+    container.args.iter().any(|argument| MILVUS_CACHES.contains(&argument.as_str()))
 }
 
 /// Returns whether a flag puts the container's data on the volume that is mounted at `mount`.

@@ -71,6 +71,8 @@ pub(crate) fn new_finding(
         cause: None,
         origin: None,
         harm: Harm::UNRATED,
+        unknown_directories: Vec::new(),
+        occasion: String::new(),
         accepted: false,
         location: None,
         values_key: None,

@@ -22,7 +22,7 @@ use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{DowntimeFlags, OutputFlags, parse_accept};
 use crate::commands::common::output::print;
 use crate::commands::common::rbac;
-use crate::commands::execution::agreement::Agreement;
+use crate::commands::execution::agreement::{Agreement, check_data_is_accepted};
 use crate::commands::execution::checks::{CurrentPreflight, Question};
 use crate::commands::execution::child::require_kubectl;
 use crate::commands::execution::confirmation::{
@@ -63,6 +63,8 @@ pub struct DrainArgs {
     pub selector: Option<LabelSelector>,
 
     /// Do not ask
+    ///
+    /// To delete an application's data, it also needs --accept local-data.
     #[arg(short, long)]
     pub yes: bool,
 
@@ -250,6 +252,12 @@ fn decide(
         return Ok(Err(Stop { exit, ..Stop::with_outcome(RealDrainOutcome::Refused, because) }));
     }
 
+    if args.yes
+        && let Err(stop) = check_data_is_accepted(&document.findings)
+    {
+        return Ok(Err(stop));
+    }
+
     if confirm_drain(current, plan.as_ref(), args)? {
         return Ok(Ok(plan));
     }
@@ -271,7 +279,11 @@ fn confirm_drain(
     let nodes = current.request.nodes.join(", ");
     let Some(plan) = plan else {
         let question = format!("Drain {nodes} of {cluster}?");
-        return confirm(describe_permanent_losses(&current.document).as_deref(), &question, yes);
+        return confirm(
+            describe_permanent_losses(&current.document.findings).as_deref(),
+            &question,
+            yes,
+        );
     };
     crate::tell!("\nThe plan, before the drain:");
     plan.preparation_commands().for_each(|line| crate::tell!("  {}", escape_command(&line, false)));
@@ -279,7 +291,7 @@ fn confirm_drain(
     let is_avoided = |effect: &String| args.prepare && plan.helm_conflict.as_ref() == Some(effect);
     let effects = plan.side_effects.iter().filter(|effect| !is_avoided(effect));
     let effects = effects.map(|effect| with_period(&capitalize_clause(effect)));
-    let permanent = describe_permanent_losses(&current.document).into_iter();
+    let permanent = describe_permanent_losses(&current.document.findings).into_iter();
     let lost: Vec<String> = permanent.chain(down).chain(effects).collect();
     let lost = (!lost.is_empty()).then(|| lost.join(" "));
     confirm(lost.as_deref(), &format!("Do this and drain {nodes} of {cluster}?"), yes)

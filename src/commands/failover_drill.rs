@@ -5,6 +5,7 @@ mod probes;
 mod takeover;
 
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 use clap::Args;
@@ -16,9 +17,9 @@ use crate::cluster::objects::Lease;
 use crate::cluster::signals::Signal;
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::commands::common::failure::Failure;
-use crate::commands::common::flags::OutputFlags;
+use crate::commands::common::flags::{OutputFlags, parse_accept};
 use crate::commands::common::rbac;
-use crate::commands::execution::agreement::Agreement;
+use crate::commands::execution::agreement::{Agreement, check_accepted};
 use crate::commands::execution::checks::{CurrentPreflight, Question};
 use crate::commands::execution::child::require_kubectl;
 use crate::commands::execution::confirmation::{
@@ -34,11 +35,15 @@ use crate::commands::execution::{
     check_report_format, evictions, log_progress, parse_timeout, print_report,
 };
 use crate::commands::reading;
+use crate::document::accepted::AcceptRule;
 use crate::document::drain_report::RealDrainOutcome;
 use crate::document::drill_report::{DrillOutcome, DrillReport};
-use crate::document::phrasing::pluralize;
+use crate::document::finding::{Finding, Severity};
+use crate::document::phrasing::{pluralize, with_period};
+use crate::document::preflight::DrainPreflight;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::leases::{self, HolderFormat};
+use crate::kubernetes::workloads::WorkloadKey;
 
 use self::probes::Probes;
 use self::takeover::Takeover;
@@ -57,12 +62,20 @@ pub struct DrillArgs {
     pub lease: Option<String>,
 
     /// Do not ask
+    ///
+    /// To stop another workload or to delete data, it also needs --accept.
     #[arg(short, long)]
     pub yes: bool,
 
     /// Fail after this long without a leader
     #[arg(long, default_value = "30s", value_parser = parse_timeout, value_name = "DURATION")]
     pub max_gap: Duration,
+
+    /// Drill despite these findings
+    ///
+    /// Give CODE or CODE=[NAMESPACE/]NAME, and separate several with commas.
+    #[arg(long, value_name = "CODE[=NAME]", value_parser = parse_accept, value_delimiter = ',', help_heading = "Verdict")]
+    pub accept: Vec<AcceptRule>,
 
     /// Print the RBAC role that this command needs, and exit
     #[arg(long, help_heading = "Source")]
@@ -117,7 +130,9 @@ pub(crate) async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Resul
     let flag_args = ["--ignore-daemonsets", "--delete-emptydir-data", "--timeout=600s"]
         .map(str::to_owned)
         .to_vec();
-    let current = Question::new(connection, vec![node.to_owned()], flags, flag_args).ask().await?;
+    let mut question = Question::new(connection, vec![node.to_owned()], flags, flag_args);
+    question.request.accept.clone_from(&args.accept);
+    let current = question.ask().await?;
     let CurrentPreflight { snapshot, request, document, .. } = &current;
     print_leftovers(&current);
     let refused = print_summary(document);
@@ -136,6 +151,7 @@ pub(crate) async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Resul
         foretold_seconds: predicted.map(|leader| leader.gap_seconds),
         probes: Vec::new(),
         not_probed: Vec::new(),
+        went_down: Vec::new(),
         uncordoned: false,
         outcome: DrillOutcome::Refused,
         because: None,
@@ -147,13 +163,24 @@ pub(crate) async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Resul
     if report.because.is_none() {
         report.because = current.check_no_other_run(&run).await.err().map(|stop| stop.because);
     }
+    let harm = side_effects(document);
+    if report.because.is_none()
+        && args.yes
+        && let Err(stop) = check_accepted(&harm, "warn its users")
+    {
+        report.because = Some(stop.because);
+        report.next_step = stop.hint.map(|hint| (hint, String::new()));
+    }
     if report.because.is_some() {
         return print_report(&report, &args.output, 1);
     }
     let cluster = cluster_name(snapshot);
     let pods = pluralize(document.removed_pods().count(), "pod");
     let question = format!("Drain {node} of {cluster}, which evicts {pods}, and uncordon it then?");
-    if !confirm(describe_permanent_losses(document).as_deref(), &question, args.yes)? {
+    let outages = harm.iter().filter(|finding| !finding.deletes_data());
+    let mut lost: Vec<String> = outages.map(|finding| with_period(&finding.message)).collect();
+    lost.extend(describe_permanent_losses(&document.findings));
+    if !confirm((!lost.is_empty()).then(|| lost.join(" ")).as_deref(), &question, args.yes)? {
         report.outcome = DrillOutcome::Declined;
         report.because = Some("you said no".to_owned());
         return print_report(&report, &args.output, 1);
@@ -190,6 +217,20 @@ pub(crate) async fn run(args: &DrillArgs, connection: &ConnectionFlags) -> Resul
         exit = exit.max(1);
     }
     print_report(&report, &args.output, guard.received_signal().map_or(exit, Signal::exit_code))
+}
+
+/// Returns the outages and the deleted data that the drain causes besides the failover. The tested
+/// workload has a successor, and so is not among them.
+fn side_effects(document: &DrainPreflight) -> Vec<&Finding> {
+    let is_outage = |finding: &Finding| {
+        finding.severity > Severity::Info
+            && document.losses.iter().any(|loss| loss.is_down() && loss.matches_finding(finding))
+    };
+    document
+        .findings
+        .iter()
+        .filter(|finding| finding.deletes_data() || is_outage(finding))
+        .collect()
 }
 
 /// Returns why the drill would be risky or pointless. The drill itself has cordoned the nodes in `own`.
@@ -266,6 +307,9 @@ impl Drill<'_> {
             result = self.guard.until_signal(self.drain_and_probe()).await;
         }
 
+        if has_started {
+            report.went_down = self.went_down();
+        }
         let takeover = self.takeover.take();
         (report.probes, report.not_probed) = self.probes.results();
         report.released = takeover.released;
@@ -286,6 +330,24 @@ impl Drill<'_> {
         };
         report.because = Some(stop.because);
         stop.exit
+    }
+
+    /// Returns the workloads that had no Ready pod, unless their outage was only a note.
+    fn went_down(&self) -> Vec<String> {
+        let document = &self.monitor.current.document;
+        let harm = side_effects(document);
+        let mut down: BTreeSet<String> =
+            self.monitor.workloads.outage_starts().map(|(workload, _)| workload).collect();
+        for loss in document.losses.iter().filter(|loss| loss.is_down()) {
+            let workload = WorkloadKey::new(&loss.kind, &loss.namespace, &loss.name).to_string();
+            if !harm.iter().any(|finding| loss.matches_finding(finding)) {
+                down.remove(&workload);
+            } else if loss.always_down && self.takeover.borrow().to.is_some() {
+                // The polls can miss a short outage.
+                down.insert(workload);
+            }
+        }
+        down.into_iter().collect()
     }
 
     /// Checks that the probes are answered, cordons the node, and checks the cluster again.

@@ -1,10 +1,12 @@
 //! Rules for findings that the user accepts.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, FindingKey, ObjectRef, Severity};
 use crate::document::risk::Cause;
+use crate::text::shell::shell_quote;
 
 /// A rule that accepts findings. They are still shown, but do not affect the verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,12 +50,21 @@ impl AcceptRule {
     /// Returns the rule that recognizes a finding in a later preflight. A pod that was moved has
     /// another name and another node, so findings about such pods and about nodes match by code.
     pub(crate) fn announced((code, object): &FindingKey) -> Self {
+        let is_named = UNREPLACED_POD_CODES.contains(code) || *code == Code::LocalData;
         let target = match (object.kind.as_str(), &object.namespace) {
-            ("Pod" | "Node", _) if !UNREPLACED_POD_CODES.contains(code) => Target::All,
+            ("Pod" | "Node", _) if !is_named => Target::All,
             (_, Some(namespace)) => Target::Name(format!("{namespace}/{}", object.name)),
             (_, None) => Target::Name(object.name.clone()),
         };
         Self::Code { code: *code, target }
+    }
+
+    /// Returns the flags that accept exactly these findings, quoted for a shell.
+    pub(crate) fn flags_for<'f>(findings: impl IntoIterator<Item = &'f Finding>) -> String {
+        let rules = findings.into_iter().map(|finding| Self::announced(&finding.key()));
+        let flags: BTreeSet<String> =
+            rules.map(|rule| shell_quote(&format!("--accept={rule}"))).collect();
+        flags.into_iter().collect::<Vec<_>>().join(" ")
     }
 
     /// Returns the flag that gives this rule, or `None` if it comes from an annotation.

@@ -152,6 +152,8 @@ pub struct WorkloadAudit {
     pub rollout: Verdict,
     /// When any one node fails.
     pub node_failure: Verdict,
+    /// The events in which it has an accepted finding. Their verdicts above still count it.
+    pub accepted: Vec<EventKind>,
     /// The name that people know it by: for the ReplicaSet of an Argo Rollout, that of the Rollout.
     #[serde(skip)]
     pub title: String,
@@ -178,19 +180,26 @@ pub struct AuditCell {
     pub coverage: Coverage,
     /// The worst finding that counts against the verdict.
     pub worst: Option<Box<Finding>>,
+    /// The worst finding that would count, if the user had not accepted it.
+    pub accepted: Option<Box<Finding>>,
 }
 
 impl AuditCell {
+    /// Returns the worst that happens, whether or not it is accepted.
+    pub(crate) fn outcome(&self) -> Option<&Finding> {
+        let findings = [&self.accepted, &self.worst].into_iter().flatten();
+        findings.map(|finding| &**finding).max_by_key(|finding| finding.severity)
+    }
+
     pub(crate) fn has_decisive_gap(&self) -> bool {
         self.coverage.gap().is_some_and(|gap| gap.decisive)
     }
 
     /// Returns `safe` only if the cell was checked. A gap that is not decisive hides no finding.
     pub(crate) fn verdict(&self) -> Verdict {
-        let proven =
-            Verdict::from_findings(self.worst.as_deref().map_or(&[], std::slice::from_ref));
+        let proven = self.outcome().map_or(Verdict::Safe, |finding| finding.severity.verdict());
         match self.coverage.gap() {
-            Some(gap) if gap.decisive || self.worst.is_none() => proven.max(Verdict::Unknown),
+            Some(gap) if gap.decisive || self.outcome().is_none() => proven.max(Verdict::Unknown),
             _ => proven,
         }
     }

@@ -20,6 +20,9 @@ pub(crate) struct DrainReport {
     pub outcome: RealDrainOutcome,
     /// Why the drain did not succeed; `null` if it did.
     pub because: Option<String>,
+    /// What lets a refused drain start; absent if that is up to the preflight.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub next_step: Option<String>,
     /// Pods that were evicted, as `namespace/name`.
     pub evicted: Vec<String>,
     /// Pods that should have been evicted and remain, as `namespace/name`.

@@ -34,13 +34,16 @@ pub(crate) struct DrillReport {
     /// Webhooks for new pods for which no response proved a call; absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub not_probed: Vec<String>,
+    /// The other workloads that had no Ready pod during the drill; absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub went_down: Vec<String>,
     /// Whether the node accepts pods again.
     pub uncordoned: bool,
     /// How the drill ended.
     pub outcome: DrillOutcome,
     /// Why the drill did not pass; `null` if it did.
     pub because: Option<String>,
-    /// The next step after a refusal, and its command.
+    /// The next step after a refusal, and its command, which may be empty.
     #[serde(skip)]
     pub next_step: Option<(String, String)>,
     /// Command that uncordons the node.

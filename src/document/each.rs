@@ -143,11 +143,13 @@ impl NodePreflight {
 /// node.
 pub(crate) fn findings_for_summary(
     node: &str,
+    occasion: String,
     findings: Vec<Finding>,
 ) -> impl Iterator<Item = Finding> {
     let bad = findings.into_iter().filter(|finding| finding.severity > Severity::Info);
     bad.map(move |mut finding| {
         finding.node = Some(node.to_owned());
+        finding.occasion.clone_from(&occasion);
         finding
     })
 }

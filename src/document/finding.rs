@@ -339,6 +339,12 @@ pub struct Finding {
     /// The fault behind it, if something is broken now.
     #[serde(skip)]
     pub origin: Option<Box<Origin>>,
+    /// For `local-data`: the directories that may hold data or scratch space.
+    #[serde(skip)]
+    pub unknown_directories: Vec<String>,
+    /// The words before the message in an answer about many events, such as `if n1 fails, `.
+    #[serde(skip)]
+    pub occasion: String,
     /// The harm, which orders findings of the same severity.
     #[serde(skip)]
     pub harm: Harm,
@@ -375,6 +381,13 @@ impl Finding {
     /// Returns whether its fault is confined to an application that nothing depends on.
     pub(crate) fn is_isolated(&self) -> bool {
         self.origin.as_ref().is_some_and(|origin| origin.is_isolated)
+    }
+
+    /// Returns whether data of an application is deleted, rather than left behind on its node.
+    pub(crate) fn deletes_data(&self) -> bool {
+        self.code == Code::LocalData
+            && self.severity > Severity::Info
+            && self.certainty == Certainty::Certain
     }
 
     /// Returns the names of the objects that it is about.

@@ -258,6 +258,9 @@ pub struct FailureSummary {
     pub nodes: Vec<String>,
     /// Verdict for this failure.
     pub verdict: Verdict,
+    /// Whether the verdict leaves out an accepted finding.
+    #[serde(skip)]
+    pub accepted: bool,
     /// The finding that decides the verdict, in one sentence; `null` if there is none.
     pub worst: Option<String>,
     /// The workloads that lose their last Ready pod or do not recover by themselves, worst first.

@@ -83,7 +83,8 @@ fn preflight_node(
     );
     (
         NodePreflight { provided: summary.provided, ..row },
-        findings_for_summary(node, summary.findings.into_vec()).collect(),
+        findings_for_summary(node, format!("if {node} is drained, "), summary.findings.into_vec())
+            .collect(),
         summary.not_assessed,
     )
 }

@@ -7,6 +7,7 @@ use crate::checks::failure::{self, FailureOptions};
 use crate::checks::present::starting;
 use crate::checks::results;
 use crate::cluster::snapshot::Snapshot;
+use crate::document::accepted::accepted_findings;
 use crate::document::audit::EventKind;
 use crate::document::audit::Problem;
 use crate::document::each::findings_for_summary;
@@ -78,10 +79,14 @@ pub(crate) fn assess(
             nodes: document.nodes,
             verdict: document.findings.verdict(),
             worst: Finding::most_severe(&document.findings).map(|finding| finding.message.clone()),
+            accepted: accepted_findings(&document.findings).next().is_some(),
             workloads: document.workloads,
         });
+        let node = domain.nodes.first().map_or("", String::as_str);
+        let name = domain.zone.as_ref().map_or(node.to_owned(), |zone| format!("zone {zone}"));
         findings.extend(findings_for_summary(
-            domain.nodes.first().map_or("", String::as_str),
+            node,
+            format!("if {name} fails, "),
             document.findings.into_vec(),
         ));
         not_assessed.extend(document.not_assessed);

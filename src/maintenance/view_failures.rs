@@ -25,6 +25,7 @@ use crate::remediation::lasting::SimulatedProblems;
 use crate::remediation::lasting::events::{self, Depth, Evaluator, Event, Outcomes};
 use crate::remediation::repaired::Faults;
 use crate::remediation::risks::causes;
+use crate::remediation::risks::text::finding_with_occasion;
 use crate::simulation::eviction::model::Effort;
 use crate::simulation::independent::evaluate_each;
 
@@ -213,7 +214,7 @@ impl Failures {
             hidden.iter().all(|worse| worse.finding.key() != outage.finding.key())
         });
         outages.extend(hidden);
-        view.findings.extend(outages.iter().map(|problem| (*problem.finding).clone()));
+        view.findings.extend(outages.iter().map(finding_with_occasion));
         if !self.unread_volumes.is_empty()
             && !view.single_node
             && view.findings.verdict() != Verdict::Unknown

@@ -279,8 +279,8 @@ impl PlanParts<'_> {
                 Cure::in_words(format!("{instead}. If you drain now, {}", finding.remedy.text))
             }
             (Some(instead), true) => Cure::in_words(instead),
-            (None, true) => whole,
             _ if finding.code == Code::LocalData => steps::advised(hazards, self.kubectl),
+            (None, true) => whole,
             // The plan leaves this to an operator or to a dry run.
             _ if !plan.remaining_findings.contains(&finding.key()) || plan.dry_run => whole,
             _ if finding.code == Code::ReplicaNeverReady

@@ -24,15 +24,19 @@ use crate::render::table::{Cell, Table};
 use crate::render::view;
 
 pub(super) fn cell(cell: &AuditCell) -> Cell {
-    match (&cell.worst, cell.verdict()) {
-        (None, Verdict::Unknown) => Cell::new("unknown").tinted(Some(Tint::Unknown)),
-        (Some(worst), Verdict::Unknown) => {
-            Cell::new(format!("{}, or worse", effect(worst))).tinted(Some(Tint::Unknown))
-        }
-        (Some(worst), _) => {
-            Cell::new(effect(worst)).tinted(Some(Tint::for_severity(worst.severity)))
-        }
-        (None, _) => Cell::new("ok"),
+    let is_unknown = cell.verdict() == Verdict::Unknown;
+    let Some(worst) = cell.outcome() else {
+        return if is_unknown {
+            Cell::new("unknown").tinted(Some(Tint::Unknown))
+        } else {
+            Cell::new("ok")
+        };
+    };
+    let text = format!("{}{}", effect(worst), if worst.accepted { " (accepted)" } else { "" });
+    if is_unknown {
+        Cell::new(format!("{text}, or worse")).tinted(Some(Tint::Unknown))
+    } else {
+        Cell::new(text).tinted(Some(Tint::for_severity(worst.severity)))
     }
 }
 
@@ -176,8 +180,12 @@ impl Audit {
 
     fn workload_table(&self) -> Table {
         let mut table = Table::new(&["WORKLOAD", "DRAIN", "ROLLOUT", "NODE FAILS"], 4);
-        let is_listed =
-            |it: &&WorkloadAudit| it.is_at_risk() || it.has_gap() || it.rollout == Verdict::Unknown;
+        let is_listed = |it: &&WorkloadAudit| {
+            it.is_at_risk()
+                || !it.accepted.is_empty()
+                || it.has_gap()
+                || it.rollout == Verdict::Unknown
+        };
         for row in self.workloads.iter().filter(is_listed) {
             let name = Cell::namespaced(&row.namespace, &row.title, true);
             table.push(

@@ -232,8 +232,9 @@ pub(super) fn finding_block(
     options: &PageOptions,
 ) -> RiskBlock {
     let severity = if finding.accepted { Severity::Info } else { finding.severity };
-    let mut block =
-        RiskBlock::new(severity, &Statement::new(&finding.message)).about(finding.names());
+    let occasion = if finding.accepted { finding.occasion.as_str() } else { "" };
+    let statement = Statement::new(format!("{occasion}{}", finding.message));
+    let mut block = RiskBlock::new(severity, &statement).about(finding.names());
     block.code = Some(finding.code);
     if finding.accepted && finding.severity > Severity::Info {
         block.label = "accepted";

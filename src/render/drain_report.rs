@@ -71,6 +71,7 @@ impl Report for DrainReport {
             }
             _ => "fix what stopped it, then run the same command again.",
         };
+        let to_do = self.next_step.as_deref().unwrap_or(to_do);
         let risk = RiskBlock::new(Severity::AtRisk, &Statement::new(text)).with_to_do(to_do);
 
         let mut steps = Vec::new();
@@ -128,6 +129,7 @@ mod tests {
             name: "postgresql".to_owned(),
         };
         let report = DrainReport {
+            next_step: None,
             header: preflight.header,
             nodes: vec!["n1".to_owned()],
             preflight: Verdict::AtRisk,

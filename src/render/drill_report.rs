@@ -65,11 +65,17 @@ impl Report for DrillReport {
             }
             _ => (Verdict::Unsafe, with_period(&format!("NOT PASSED: {because}"))),
         };
+        let text = match self.went_down.as_slice() {
+            [] => text,
+            names => format!("{text} These went down meanwhile: {}.", names.join(", ")),
+        };
         let (mut risk, mut steps) =
             (RiskBlock::new(Severity::AtRisk, &Statement::new(text)), Vec::new());
         if let Some((instruction, command)) = &self.next_step {
             risk = risk.with_to_do(instruction);
-            steps.push(Step::new("To do that", [command.clone()]));
+            if !command.is_empty() {
+                steps.push(Step::new("To do that", [command.clone()]));
+            }
         }
 
         let mut table =
@@ -97,7 +103,7 @@ impl Report for DrillReport {
         }
         Page {
             title,
-            label: Some(Label::new(verdict, false)),
+            label: Some(Label::new(verdict, !self.went_down.is_empty())),
             risks: vec![risk],
             tables: vec![Listing::new("Probes", table).with_legend(self.legend())],
             steps,

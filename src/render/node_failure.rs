@@ -351,6 +351,9 @@ fn describe_failures(doc: &NodeFailures, noun: &str) -> String {
     let mut clauses = vec![match doc.verdict {
         Verdict::Unsafe => format!("it is unsafe to lose {any}"),
         Verdict::AtRisk => format!("it is risky to lose {any}"),
+        Verdict::Safe if doc.failures.iter().any(|row| row.accepted) => {
+            "only accepted risks remain".to_owned()
+        }
         Verdict::Safe => format!("the cluster survives the failure of any one of {all}"),
         Verdict::Unknown => {
             format!("the effect of a failure is unknown for {} of {all}: {list}", names.len())
@@ -381,15 +384,10 @@ fn summary_cells(row: &FailureSummary, worst: Option<String>) -> Vec<Cell> {
         .clone()
         .max()
         .map(|longest| format!("{} in {}", downtimes.count(), longest.format_short()));
-    let tint = match row.verdict {
-        Verdict::Safe => Tint::Good,
-        Verdict::AtRisk => Tint::Risk,
-        Verdict::Unknown => Tint::Unknown,
-        Verdict::Unsafe => Tint::Bad,
-    };
+    let tint = Tint::for_verdict(row.verdict, row.accepted);
     vec![
         Cell::new(row.name()),
-        Cell::new(row.verdict.as_str()).tinted(Some(tint)),
+        Cell::new(super::accepted::verdict_label(row.verdict, row.accepted)).tinted(Some(tint)),
         Cell::new(if lasting > 0 { lasting.to_string() } else { EMPTY_CELL.to_owned() }),
         Cell::new(temporary.as_deref().unwrap_or(EMPTY_CELL)),
         Cell::new(worst.as_deref().unwrap_or(EMPTY_CELL)),

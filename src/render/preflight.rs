@@ -14,7 +14,7 @@ use crate::document::preflight::{
 };
 use crate::render::answer::Answer;
 use crate::render::options::PageOptions;
-use crate::render::page::{Listing, Page, Report, RiskBlock};
+use crate::render::page::{Listing, Page, Report, RiskBlock, Size};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::{drain_steps, drained_workloads, evictions, models, next_node};
@@ -55,7 +55,7 @@ fn build_page(doc: &DrainPreflight, options: &PageOptions) -> Page {
         !is_changed && matches!(finding.code, Code::JobInterrupted | Code::ReplicasShareNode)
     });
     let position = risks.iter().take_while(|risk| risk.tint != Tint::Faint).count();
-    risks.splice(position..position, reboot_blocks(doc));
+    risks.splice(position..position, reboot_blocks(doc).chain(directory_note(doc, wide)));
 
     let mut tables = vec![
         Listing::new("Nodes", node_table(doc, wide)),
@@ -148,6 +148,23 @@ fn reboot_blocks(doc: &DrainPreflight) -> impl Iterator<Item = RiskBlock> {
         let note = RiskBlock::note(format!("if you reboot, {}", finding.message));
         RiskBlock { code: Some(finding.code), ..note }.with_to_do(&finding.remedy.text)
     })
+}
+
+/// Names the emptyDirs that are not known to be scratch space. `-o wide` has their findings.
+fn directory_note(doc: &DrainPreflight, wide: bool) -> Option<RiskBlock> {
+    let findings = doc.findings.iter().filter(|finding| !finding.accepted);
+    let directories: Vec<String> = findings
+        .flat_map(|finding| {
+            let paths = finding.unknown_directories.iter();
+            paths.map(|path| format!("{path} of {}", finding.object.name))
+        })
+        .collect();
+    if wide || directories.is_empty() {
+        return None;
+    }
+    let names = phrasing::abbreviated_sentence_list(&directories, MAX_LISTED_NAMES);
+    let note = RiskBlock::note(format!("the drain deletes what is in {names}"));
+    Some(RiskBlock { code: Some(Code::LocalData), size: Size::Line, ..note })
 }
 
 /// Builds the table of per-node outcomes for a drain of several nodes.

@@ -104,7 +104,9 @@ fn steps(doc: &DrainPreflight, plan: &Plan, call: &DrainCall) -> Vec<String> {
         lines.push(comment("The preparation amounts to:"));
         lines.extend(comments);
     }
-    if !preparation.is_empty() || !direct.is_empty() {
+    // A refusal to delete data has to come before the first of several drains.
+    let loses_data = doc.findings.iter().any(|finding| finding.deletes_data() && !finding.accepted);
+    if !preparation.is_empty() || !direct.is_empty() || loses_data && !call.waits.is_empty() {
         // The check of each node follows. Draining them together would have other risks.
         let start = if call.waits.is_empty() {
             format!("ha prepare {nodes}{unprepared}")

@@ -47,6 +47,7 @@ cases:
     exit: 0
     document:
       /findings/0/message: emptyDir store (/srv/uploads) of files-0 is deleted
+    shows: [/srv/uploads of files]
   scratch space is not named:
     ask: [scratch]
     verdict: safe
@@ -357,7 +358,7 @@ spec:
   selector: {matchLabels: {app: files}}
   template:
     metadata: {labels: {app: files}}
-    spec: {containers: [{name: main, volumeMounts: [{name: store, mountPath: /srv/uploads}]}], volumes: [{name: store, emptyDir: {}}]}
+    spec: {containers: [{name: main, volumeMounts: [{name: store, mountPath: /srv/uploads}]}], volumes: [{name: store, emptyDir: {medium: Memory}}]}
 ---
 apiVersion: v1
 kind: Pod
@@ -369,7 +370,7 @@ metadata:
 spec:
   nodeName: unknown
   containers: [{name: main, volumeMounts: [{name: store, mountPath: /srv/uploads}]}]
-  volumes: [{name: store, emptyDir: {}}]
+  volumes: [{name: store, emptyDir: {medium: Memory}}]
 status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
 apiVersion: v1
@@ -382,7 +383,7 @@ metadata:
 spec:
   nodeName: spare
   containers: [{name: main, volumeMounts: [{name: store, mountPath: /srv/uploads}]}]
-  volumes: [{name: store, emptyDir: {}}]
+  volumes: [{name: store, emptyDir: {medium: Memory}}]
 status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}
 ---
 apiVersion: apps/v1

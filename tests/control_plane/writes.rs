@@ -3,6 +3,7 @@
 
 mod connections;
 mod daemons;
+mod data;
 mod drains;
 mod drills;
 mod finished;
@@ -35,6 +36,7 @@ fn scenarios() -> impl Iterator<Item = &'static Scenario> {
     drains::SCENARIOS
         .iter()
         .chain(scripts::SCENARIOS)
+        .chain(data::SCENARIOS)
         .chain(drills::SCENARIOS)
         .chain(nights::SCENARIOS)
         .chain(connections::SCENARIOS)

@@ -360,7 +360,9 @@ fn agreement(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
                     .any(|gap| text(&gap["what"]).contains(text(&row["name"])))
         };
         for row in rows.iter().filter(|row| {
+            // A cell keeps the verdict of an accepted finding.
             rank(&row[column]) > rank(&each["verdict"])
+                && !list(&row["accepted"]).contains(&column.into())
                 && !(each["verdict"] == "at-risk" && is_open(row))
         }) {
             violations.push(format!("{column} is worse than {command} says: {row}"));

@@ -63,6 +63,8 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
         not_tolerated: None,
         harm: Harm::UNRATED,
         aliases: Vec::new(),
+        unknown_directories: Vec::new(),
+        occasion: String::new(),
         accepted: false,
         location: None,
         values_key: None,

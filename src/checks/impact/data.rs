@@ -38,7 +38,7 @@ pub(crate) fn findings(
     let mut empty_dirs: BTreeMap<ObjectRef, Vec<DeletedEmptyDir<'_, '_>>> = BTreeMap::new();
     let mut left_behind: BTreeMap<ObjectRef, Finding> = BTreeMap::new();
     for lost in lost.iter().filter(|it| !it.pod.is_finished()) {
-        let volumes = data_directories::classify_empty_dirs(&lost.pod.spec);
+        let volumes = data_directories::classify_empty_dirs(lost.pod);
         // GPUStack's model pods use an emptyDir for shared memory.
         if !volumes.is_empty() && models::parse_model_pod(lost.pod).is_none() {
             let (namespace, name) = lost.pod.key();
@@ -234,6 +234,11 @@ fn costliest_volumes_finding(
         if highest_cost == DeletionCost::Data { Severity::AtRisk } else { Severity::Info };
     let mut finding = new_finding(Code::LocalData, severity, Certainty::Certain, object, message)
         .on_node(first.pod.node_name.as_str());
+    if highest_cost == DeletionCost::Unknown {
+        let volumes = worst.iter().filter(|(_, volume)| !volume.is_named_like_scratch());
+        let paths = volumes.map(|(_, volume)| volume.path.unwrap_or(volume.name).to_owned());
+        finding.unknown_directories = dedup_names(paths);
+    }
     let is_minor = data_directories::is_monitoring(&first.pod.spec)
         || worst.iter().all(|(lost, volume)| {
             lost.workload.is_some_and(|key| key.kind == WorkloadKind::Deployment)

@@ -112,7 +112,7 @@ fn deletion(state: &WorkloadState<'_, '_>, pod: &Pod) -> Advice {
         return Remedy::new(format!("if {owner} allows it, {text}")).into();
     }
 
-    let lost = match data_directories::summarize_empty_dirs(&pod.spec) {
+    let lost = match data_directories::summarize(data_directories::classify_empty_dirs(pod)) {
         EmptyDirSummary::Scratch => None,
         EmptyDirSummary::Data { volume, path } => {
             Some(format!("the data in its emptyDir {volume} ({path}) is lost"))

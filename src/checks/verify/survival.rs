@@ -2,6 +2,7 @@
 
 use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{failure, join_names};
+use crate::document::finding::Severity;
 use crate::document::phrasing::{abbreviated_sentence_list, pluralize};
 use crate::document::placement::{ComponentPlacement, LossOfNode, PlacementStatus};
 use crate::gpustack::components::ComponentId;
@@ -121,7 +122,7 @@ fn describe_worst_loss(losses: &[(&ComponentPlacement, &LossOfNode)]) -> Option<
 /// Returns the node and the message of the worst outage that the replicas' nodes do not explain.
 fn simulated_outage(placement: &PlacementStatus) -> Option<(&str, &str)> {
     let outage = placement.findings.iter().find(|finding| {
-        finding.affects_verdict() && super::OUTAGE_CHECK.1.contains(&finding.code)
+        finding.severity > Severity::Info && super::OUTAGE_CHECK.1.contains(&finding.code)
     })?;
     Some((outage.node.as_deref()?, &outage.message))
 }

@@ -21,6 +21,7 @@ pub(super) fn initial(current: &CurrentPreflight) -> DrainReport {
         preflight: document.findings.verdict(),
         outcome: RealDrainOutcome::Refused,
         because: None,
+        next_step: None,
         evicted: Vec::new(),
         left: Vec::new(),
         leaders: Vec::new(),
@@ -50,8 +51,12 @@ pub(super) fn print_unchanged(
     stop: Stop,
     output: &OutputFlags,
 ) -> Result<u8, Failure> {
-    let report =
-        DrainReport { outcome: stop.outcome, because: Some(stop.because), ..initial(current) };
+    let report = DrainReport {
+        outcome: stop.outcome,
+        because: Some(stop.because),
+        next_step: stop.hint,
+        ..initial(current)
+    };
     print_report(&report, output, stop.exit)
 }
 

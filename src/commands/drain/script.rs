@@ -8,9 +8,10 @@ use clap::{Args, ValueEnum};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::parse_code;
 use crate::commands::common::output::check_write;
-use crate::commands::execution::agreement::Agreement;
+use crate::commands::execution::agreement::{Agreement, check_data_is_accepted};
 use crate::commands::execution::checks::Question;
 use crate::commands::execution::journal::{CordonRule, Ending};
+use crate::commands::execution::stop::Stop;
 use crate::commands::execution::{log_progress, print_report};
 use crate::document::accepted::{AcceptRule, Target};
 use crate::document::finding::Verdict;
@@ -123,7 +124,11 @@ pub(super) async fn run(args: &DrainArgs, question: Question, phase: Phase) -> R
 async fn run_job(args: &DrainArgs, question: Question, phase: Phase) -> Result<u8, Failure> {
     let (flags, current) = (&args.script, question.ask().await?);
     let run = current.new_run(flags.run.clone());
-    if let Err(stop) = current.check_no_other_run(&run).await {
+    let data = check_data_is_accepted(&current.document.findings).map_err(|stop| Stop {
+        hint: stop.hint.map(|hint| format!("{hint} to the command that writes this script")),
+        ..stop
+    });
+    if let Err(stop) = current.check_no_other_run(&run).await.and(data) {
         return report::print_unchanged(&current, stop, &args.output);
     }
 

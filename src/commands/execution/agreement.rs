@@ -6,13 +6,13 @@ use crate::commands::execution::checks::CurrentPreflight;
 use crate::commands::execution::stop::Stop;
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
+use crate::document::drain_report::RealDrainOutcome;
 use crate::document::finding::{Finding, Verdict};
 use crate::document::outcome::BLOCKING_CODES;
 use crate::document::plan::Plan;
 use crate::document::preflight::DrainPreflight;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::maintenance::records::rivals::serving_workload;
-use crate::text::shell::shell_quote;
 
 /// The agreed findings, each with the worst verdict that it may cause.
 #[derive(Clone, Debug)]
@@ -107,7 +107,9 @@ impl Agreement {
 
     fn covers(&self, finding: &Finding) -> bool {
         let verdict = finding.severity.verdict();
-        verdict <= self.floor
+        // Only a check of something else agrees to all. A tolerance for risks never covers data.
+        let is_tolerated = self.floor == Verdict::Unsafe || !finding.deletes_data();
+        verdict <= self.floor && is_tolerated
             || self
                 .findings
                 .iter()
@@ -139,12 +141,31 @@ fn available_workloads(seen: &CurrentPreflight) -> BTreeSet<WorkloadKey> {
     available
 }
 
-/// Matches a value of `--expect-down`. Scripts that were saved earlier omit the namespace.
+/// Matches an announced outage. That of a model has no namespace.
 fn names_workload(value: &str, key: &WorkloadKey) -> bool {
     match value.split_once('/') {
         Some((namespace, name)) => namespace == key.namespace && name == key.name,
         None => value == key.name,
     }
+}
+
+/// Fails if a drain deletes data that the user has not accepted. `--yes` is no agreement to that,
+/// and neither is `--delete-emptydir-data`, because scripts always pass both.
+pub(crate) fn check_data_is_accepted<'f>(
+    findings: impl IntoIterator<Item = &'f Finding>,
+) -> Result<(), Stop> {
+    let data = findings.into_iter().filter(|finding| finding.deletes_data());
+    check_accepted(&data.collect::<Vec<_>>(), "back it up")
+}
+
+/// Fails unless all of these findings are accepted, with the flags that accept the others.
+pub(crate) fn check_accepted(findings: &[&Finding], first_step: &str) -> Result<(), Stop> {
+    let open: Vec<&Finding> = findings.iter().copied().filter(|it| it.affects_verdict()).collect();
+    let Some(first) = open.first() else { return Ok(()) };
+    let flags = AcceptRule::flags_for(open.iter().copied());
+    let because = format!("{}, and --yes does not agree to that", first.message);
+    Err(Stop::with_outcome(RealDrainOutcome::Refused, because)
+        .with_hint(format!("{first_step} if you need to, and then add {flags}")))
 }
 
 fn breach(what: &str, finding: Option<&Finding>) -> Stop {
@@ -154,8 +175,7 @@ fn breach(what: &str, finding: Option<&Finding>) -> Stop {
         return stop.with_hint(&blocker.remedy.text);
     }
     let acceptable = finding.filter(|finding| finding.code != Code::NotAssessed);
-    let flag = acceptable
-        .map(|finding| shell_quote(&format!("--accept={}", AcceptRule::announced(&finding.key()))));
+    let flag = acceptable.map(|finding| AcceptRule::flags_for([finding]));
     Stop {
         hint: flag.map(|flag| format!("fix that, or add {flag} to continue despite it")),
         ..stop
@@ -240,6 +260,20 @@ mod tests {
         assert!(
             agreement.check(&document).unwrap_err().because.ends_with("db may have no Ready pod")
         );
+    }
+
+    #[test]
+    fn only_its_acceptance_or_its_announcement_agrees_to_lost_data() {
+        let (object, message) = (object_ref("Pod", "app", "dev"), String::new());
+        let mut data =
+            new_finding(Code::LocalData, Severity::AtRisk, Certainty::Certain, object, message);
+        assert!(!Agreement::new([], Verdict::AtRisk, Verdict::AtRisk).covers(&data));
+        assert!(surprises(Code::LocalData, "Pod", "dev", Severity::AtRisk));
+        let hint = check_data_is_accepted([&data]).unwrap_err().hint.unwrap();
+        assert!(hint.ends_with("--accept=local-data=app/dev"), "{hint}");
+
+        data.accepted = true;
+        assert!(check_data_is_accepted([&data]).is_ok());
     }
 
     #[test]

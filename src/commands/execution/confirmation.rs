@@ -1,5 +1,6 @@
 //! The preflight summary and confirmation prompt shown before any change.
 
+use std::collections::BTreeSet;
 use std::io::{self, BufRead, IsTerminal};
 
 use crate::checks::drain::preflight::DrainRequest;
@@ -8,7 +9,6 @@ use crate::cluster::{progress, signals};
 use crate::commands::common::failure::Failure;
 use crate::commands::execution::checks::CurrentPreflight;
 use crate::document::accepted::UNREPLACED_POD_CODES;
-use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity, Verdict};
 use crate::document::phrasing::{abbreviated_list, capitalize_clause, pluralize, with_period};
 use crate::document::preflight::DrainPreflight;
@@ -72,30 +72,36 @@ pub(crate) fn cluster_name(snapshot: &Snapshot) -> &str {
 }
 
 /// Returns a sentence that lists the pods and data the drain would delete permanently.
-pub(crate) fn describe_permanent_losses(document: &DrainPreflight) -> Option<String> {
-    let certain = unreplaced_pods(document, Certainty::Certain);
-    let possible = unreplaced_pods(document, Certainty::Possible);
-    let data = document.findings.iter().filter(|finding| finding.code == Code::LocalData).count();
+pub(crate) fn describe_permanent_losses(findings: &[Finding]) -> Option<String> {
+    let certain = unreplaced_pods(findings, Certainty::Certain);
+    let possible = unreplaced_pods(findings, Certainty::Possible);
+    let data = names(findings.iter().filter(|finding| finding.deletes_data()));
+    let unknown = names(findings.iter().filter(|finding| !finding.unknown_directories.is_empty()));
     let lost = [
         (!certain.is_empty()).then(|| describe_pods(&certain)),
         (!possible.is_empty())
             .then(|| format!("{}, unless it is recreated", describe_pods(&possible))),
-        (data > 0).then(|| format!("the emptyDir data of {}", pluralize(data, "workload"))),
+        (!data.is_empty()).then(|| format!("the data of {}", data.join(", "))),
+        (!unknown.is_empty())
+            .then(|| format!("the emptyDirs of {}", abbreviated_list(&unknown, MAX_LISTED_PODS))),
     ];
     let lost: Vec<String> = lost.into_iter().flatten().collect();
     (!lost.is_empty()).then(|| format!("Deleted permanently: {}.", lost.join("; ")))
 }
 
 /// Returns the pods that nothing recreates, as `namespace/name`.
-fn unreplaced_pods(document: &DrainPreflight, certainty: Certainty) -> Vec<String> {
-    let findings = document.findings.iter().filter(|finding| {
+fn unreplaced_pods(findings: &[Finding], certainty: Certainty) -> Vec<String> {
+    names(findings.iter().filter(|finding| {
         UNREPLACED_POD_CODES.contains(&finding.code) && finding.certainty == certainty
-    });
+    }))
+}
+
+fn names<'f>(findings: impl Iterator<Item = &'f Finding>) -> Vec<String> {
     let name = |finding: &Finding| match &finding.object.namespace {
         Some(namespace) => format!("{namespace}/{}", finding.object.name),
         None => finding.object.name.clone(),
     };
-    findings.map(name).collect()
+    findings.map(name).collect::<BTreeSet<_>>().into_iter().collect()
 }
 
 fn describe_pods(names: &[String]) -> String {
@@ -175,10 +181,10 @@ mod tests {
         };
         let document = assess_drain(&snapshot(&cluster.concat()), &request);
         assert_eq!(
-            describe_permanent_losses(&document).as_deref(),
+            describe_permanent_losses(&document.findings).as_deref(),
             Some(
-                "Deleted permanently: 2 pods: app/alone, app/with-data; the emptyDir data of 1 \
-                    workload."
+                "Deleted permanently: 2 pods: app/alone, app/with-data; the emptyDirs of \
+                    app/with-data."
             )
         );
     }

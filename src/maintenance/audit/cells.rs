@@ -171,7 +171,10 @@ impl<'a> CellTable<'a> {
                 coverage => coverage,
             };
             let cells = [on_nodes.clone(), rollout, on_nodes];
-            (workload_ref(key), cells.map(|coverage| AuditCell { coverage, worst: None }))
+            (
+                workload_ref(key),
+                cells.map(|coverage| AuditCell { coverage, worst: None, accepted: None }),
+            )
         });
         Self { residents, scope, rows: rows.collect(), storage_gaps: BTreeMap::new() }
     }
@@ -185,11 +188,12 @@ impl<'a> CellTable<'a> {
         let finding = &problem.finding;
         for workload in self.residents.concerned_by(event, problem) {
             let Some(row) = self.rows.get_mut(&workload) else { continue };
-            let worst = &mut row[event.kind() as usize].worst;
+            let cell = &mut row[event.kind() as usize];
+            let worst = if finding.accepted { &mut cell.accepted } else { &mut cell.worst };
             let is_worse = worst
                 .as_ref()
                 .is_none_or(|it| (it.severity, it.rank()) <= (finding.severity, finding.rank()));
-            if finding.affects_verdict() && is_worse {
+            if finding.severity > Severity::Info && is_worse {
                 *worst = Some(finding.clone());
             }
         }
@@ -263,8 +267,8 @@ impl<'a> CellTable<'a> {
         rows.sort_by_cached_key(|(_, cells)| {
             let mut grades = cells.each_ref().map(|cell| {
                 // A rollout that an operator runs ranks below every problem.
-                let is_counted = cell.worst.is_some() || cell.has_decisive_gap();
-                (is_counted, cell.verdict(), cell.worst.as_ref().map(|finding| finding.rank()))
+                let is_counted = cell.outcome().is_some() || cell.has_decisive_gap();
+                (is_counted, cell.verdict(), cell.outcome().map(|finding| finding.rank()))
             });
             grades.sort_by_key(|grade| Reverse(*grade));
             Reverse(grades)
@@ -280,7 +284,10 @@ impl<'a> CellTable<'a> {
             let release =
                 owner::helm_release(snapshot, &WorkloadKey::new(&kind, &namespace, &name))
                     .map(str::to_owned);
+            let mut accepted = vec![EventKind::Drain, EventKind::Rollout, EventKind::NodeFailure];
+            accepted.retain(|event| cells[*event as usize].accepted.is_some());
             WorkloadAudit {
+                accepted,
                 title,
                 release,
                 kind,

@@ -32,6 +32,7 @@ use crate::remediation::lasting::release::ReleasePlan;
 use crate::remediation::repairs;
 use crate::remediation::risks::causes::{self, EventInfo};
 use crate::remediation::risks::text::MANY_EVENTS;
+use crate::remediation::risks::text::finding_with_occasion;
 use crate::remediation::risks::{notes, postpone_inevitable};
 
 use crate::document::finding::Certainty;
@@ -118,12 +119,8 @@ pub(crate) fn assess(
         Reverse((severity, total_weight(all.iter().copied())))
     });
     let problems = Vec::from_iter(by_event.iter().flatten().copied());
-    let mut findings = problems
-        .iter()
-        .copied()
-        .chain(&broken)
-        .map(|problem| (*problem.finding).clone())
-        .collect::<Vec<_>>();
+    let mut findings =
+        problems.iter().copied().chain(&broken).map(finding_with_occasion).collect::<Vec<_>>();
     let (mut risks, mut fixes) = (Vec::new(), Vec::new());
     if !scope.skips_fixes {
         let unread = unchecked

@@ -135,7 +135,11 @@ pub(crate) fn assess_each_node(
             provided: run.header.provided.clone(),
             ..NodePreflight::new(node, &run.findings, &run.drain, evicted, &run.losses, pending)
         });
-        findings.extend(findings_for_summary(node, run.findings.into_vec()));
+        findings.extend(findings_for_summary(
+            node,
+            format!("if {node} is drained, "),
+            run.findings.into_vec(),
+        ));
         not_assessed.extend(run.not_assessed);
     }
     rows.sort_by_key(|row| Reverse((row.verdict, row.outcome, row.certainty, row.evicted)));

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::sharing;
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
+use crate::document::finding::Finding;
 use crate::document::finding::{Certainty, ObjectRef};
 use crate::document::origin::Fault;
 use crate::document::phrasing::{
@@ -55,6 +56,11 @@ pub(crate) fn describe_occasion(problem: &Problem, occasion: Occasion<'_>) -> St
         (Code::RolloutBreaksSpread, Some(_)) => "after a rollout, ".to_owned(),
         (_, Some(event)) => format!("{event}, "),
     }
+}
+
+/// Returns the finding of a problem for an answer about many events.
+pub(crate) fn finding_with_occasion(problem: &Problem) -> Finding {
+    Finding { occasion: describe_occasion(problem, MANY_EVENTS), ..(*problem.finding).clone() }
 }
 
 /// The number of workloads that a sentence names. The rest are counted.

@@ -1,16 +1,19 @@
 //! The scenarios for `failover-drill`.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::api::str_at;
 use crate::fields::list;
 use crate::real_chart::journey::{Step, ensure};
 
 use super::Scenario;
-use super::scene::{GPUSTACK, Scene, finish, until_printed};
+use super::scene::{GPUSTACK, Scene, finish, until, until_printed, workload};
 
-pub const SCENARIOS: &[Scenario] =
-    &[("drill-webhook", GPUSTACK, broken_webhook), ("drill-stale-prompt", GPUSTACK, stale_prompt)];
+pub const SCENARIOS: &[Scenario] = &[
+    ("drill-webhook", GPUSTACK, broken_webhook),
+    ("drill-stale-prompt", GPUSTACK, stale_prompt),
+    ("drill-other-outage", GPUSTACK, other_outage),
+];
 
 const WORKER_WEBHOOK: &str = "validate.gpustack-worker.core.v1.pod";
 
@@ -55,12 +58,37 @@ fn broken_webhook(scene: &Scene<'_>) -> Step {
 
 fn stale_prompt(scene: &Scene<'_>) -> Step {
     let run = scene.at_prompt("failover-drill")?;
-    let prompt = run.output();
-    let node =
-        prompt.rsplit("Drain ").next().and_then(|rest| rest.split(' ').next()).ok_or("no node")?;
+    let node = &drilled_node(&run.output())?;
     scene.admin(&format!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data"))?;
     run.press("y\n");
     let result = finish(run);
     scene.expect_spec(node, "unschedulable", true)?;
     result.expect(1, "another user has cordoned")
+}
+
+/// A single replica shares the leader's node.
+fn other_outage(scene: &Scene<'_>) -> Step {
+    let run = scene.at_prompt("failover-drill")?;
+    run.press("n\n");
+    let node = drilled_node(&finish(run).output)?;
+    let mut solo = workload("solo", 1);
+    solo["spec"]["template"]["spec"]["affinity"] = json!({"nodeAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": [
+        {"weight": 100, "preference": {"matchFields": [{"key": "metadata.name", "operator": "In", "values": [node]}]}}]}});
+    solo["spec"]["template"]["spec"]["tolerations"] =
+        json!([{"key": "node-role.kubernetes.io/control-plane", "operator": "Exists"}]);
+    scene.write("solo.json", &solo);
+    scene.admin("kubectl create --validate=false -f solo.json")?;
+    until("solo", || scene.ready("solo") == 1)?;
+
+    let accept = "--accept=single-replica=default/solo";
+    finish(scene.plugin("failover-drill --yes")).expect(1, accept)?;
+    scene.expect_spec(&node, "unschedulable", ())?;
+    let result = finish(scene.plugin(&format!("failover-drill --yes {accept}")));
+    result.expect(0, "ACCEPTED PASSED")?;
+    result.expect(0, "went down meanwhile")
+}
+
+fn drilled_node(prompt: &str) -> Result<String, String> {
+    let node = prompt.rsplit("Drain ").next().and_then(|rest| rest.split(' ').next());
+    Ok(node.ok_or("no node")?.to_owned())
 }

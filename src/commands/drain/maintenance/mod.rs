@@ -6,6 +6,7 @@
 //! retry are the same thing.
 
 mod cluster;
+mod data;
 mod done_file;
 mod draining;
 mod flags;
@@ -37,16 +38,18 @@ pub(super) async fn run(args: &DrainArgs, mut question: Question) -> Result<u8, 
     let mut cluster = LiveNodes::connect(&mut question.connection).await?;
 
     let selected = start::selected_nodes(args, &cluster.snapshot);
-    let mut progress =
+    let (mut progress, data) =
         match start::find_stopped_run(args, &selected, &mut cluster, &question).await? {
-            Some(progress) => start::resume(args, progress, &selected, &cluster, &question, &done)?,
+            Some(progress) => {
+                (start::resume(args, progress, &selected, &cluster, &question, &done)?, Vec::new())
+            }
             None => start::begin(args, &question, &cluster, &done).await?,
         };
     if progress.schedule.steps.is_empty() {
         return Ok(summary::print_without_steps(&progress.schedule));
     }
     progress.work_digest = Some(args.maintenance.work_digest());
-    if !start::confirm_work(args, &progress, &cluster.snapshot)? {
+    if !start::confirm_work(args, &progress, &data, &cluster.snapshot)? {
         crate::tell!("Nothing was changed: you said no.");
         return Ok(1);
     }

@@ -12,8 +12,9 @@ use crate::commands::common::failure::Failure;
 use crate::commands::common::nodes;
 use crate::commands::common::output::print;
 use crate::commands::drain::DrainArgs;
+use crate::commands::execution::agreement::check_data_is_accepted;
 use crate::commands::execution::checks::{Question, with_assumptions};
-use crate::commands::execution::confirmation::{cluster_name, confirm};
+use crate::commands::execution::confirmation::{cluster_name, confirm, describe_permanent_losses};
 use crate::commands::execution::log_progress;
 use crate::commands::execution::restore::new_run_id;
 use crate::commands::execution::stop::Stop;
@@ -21,7 +22,7 @@ use crate::commands::reading::all_kinds;
 use crate::document::accepted::AcceptRule;
 use crate::document::drain_plan::DrainPlan;
 use crate::document::drain_plan::Rerun;
-use crate::document::finding::Verdict;
+use crate::document::finding::{Finding, Verdict};
 use crate::document::phrasing::{describe_nodes, pluralize};
 use crate::document::schedule::Schedule;
 use crate::fixes::FixContext;
@@ -35,6 +36,7 @@ use crate::remediation::proposed;
 use crate::text::shell::{escape_command, shell_quote};
 
 use super::cluster::LiveNodes;
+use super::data;
 use super::done_file::DoneFile;
 use super::flags::Until;
 use super::resuming;
@@ -100,19 +102,30 @@ pub(super) async fn find_stopped_run(
     Ok(Some(found))
 }
 
-pub(super) async fn print_plan(
-    args: &DrainArgs,
+/// Reads the cluster, and returns the request for a plan of the nodes that `select` finds in it.
+pub(super) async fn read_request(
     question: &Question,
-) -> Result<DrainPlan, Failure> {
+    select: impl FnOnce(&Snapshot) -> Result<Vec<String>, Failure>,
+) -> Result<(Snapshot, DrainRequest), Failure> {
     let snapshot = with_assumptions(&all_kinds::read(&question.connection).await?);
     let mut request = question.request.clone();
-    request.nodes = nodes::resolve(&args.nodes, args.selector.as_ref(), &snapshot)?;
+    request.nodes = select(&snapshot)?;
     request.accept = AcceptRule::for_reboots(&acceptance::rules_from_flags_and_annotations(
         &request.accept,
         &snapshot,
     ));
     request.kubectl = request.kubectl.with_helm_workloads(&snapshot);
     request.one_by_one = true;
+    Ok((snapshot, request))
+}
+
+pub(super) async fn print_plan(
+    args: &DrainArgs,
+    question: &Question,
+) -> Result<DrainPlan, Failure> {
+    let select =
+        |snapshot: &Snapshot| nodes::resolve(&args.nodes, args.selector.as_ref(), snapshot);
+    let (snapshot, request) = read_request(question, select).await?;
 
     let progress = ProgressLine::new("planning the drains", Instant::now());
     let max_nodes = args.maintenance.max_unavailable.unwrap_or(1);
@@ -173,23 +186,37 @@ fn suggest_flags(
     Some(Rerun { step: format!("add {}", reasons.join(", and ")), command: command.join(" ") })
 }
 
-/// Returns the progress of a new run.
+/// Returns the progress of a new run, and the findings about the data that it deletes.
 pub(super) async fn begin(
     args: &DrainArgs,
     question: &Question,
     cluster: &LiveNodes,
     done: &DoneFile,
-) -> Result<Progress, Failure> {
+) -> Result<(Progress, Vec<Finding>), Failure> {
     if args.maintenance.resume.is_some() {
         return Err(Failure::usage(
             "these nodes have no unfinished maintenance",
             Some("to start one, leave out --resume".to_owned()),
         ));
     }
-    let schedule = match &args.maintenance.plan {
-        Some(schedule) => schedule_of_script(schedule.clone(), cluster, done)?,
-        None => schedule_of_plan(&print_plan(args, question).await?)?,
+    let (mut schedule, data) = match &args.maintenance.plan {
+        Some(script) => {
+            let mut schedule = schedule_of_script(script.clone(), cluster, done)?;
+            let data = data::check_script(&mut schedule, args, question).await?;
+            (schedule, data)
+        }
+        None => {
+            let plan = print_plan(args, question).await?;
+            (schedule_of_plan(&plan)?, data::of_plan(&plan))
+        }
     };
+    if args.yes {
+        check_data_is_accepted(&data)?;
+    }
+    // A resumed run keeps what was agreed, even without the flag.
+    let agreed = data.iter().map(|finding| AcceptRule::announced(&finding.key()).to_string());
+    schedule.findings.extend(agreed);
+
     if serde_json::json!(schedule).to_string().len() > MAX_SCHEDULE_BYTES {
         return Err(Failure::usage(
             "the plan is too large to be recorded on a node",
@@ -197,7 +224,7 @@ pub(super) async fn begin(
         ));
     }
     let clock = cluster.reader.clock();
-    Ok(Progress::new(new_run_id(clock), clock.now(), args.selector.clone(), schedule))
+    Ok((Progress::new(new_run_id(clock), clock.now(), args.selector.clone(), schedule), data))
 }
 
 fn schedule_of_plan(plan: &DrainPlan) -> Result<Schedule, Stop> {
@@ -298,6 +325,7 @@ pub(super) fn resume(
     if let Some(script) = &args.maintenance.plan {
         *schedule = Schedule {
             steps: std::mem::take(&mut schedule.steps),
+            findings: data::resumed_findings(schedule, script),
             checks_etcd: schedule.checks_etcd || script.checks_etcd,
             ..script.clone()
         };
@@ -336,6 +364,7 @@ pub(super) fn resume(
 pub(super) fn confirm_work(
     args: &DrainArgs,
     progress: &Progress,
+    data: &[Finding],
     snapshot: &Snapshot,
 ) -> Result<bool, Failure> {
     let flags = &args.maintenance;
@@ -368,7 +397,7 @@ pub(super) fn confirm_work(
 
     let count = progress.schedule.steps[progress.finished_steps..].iter().flatten().count();
     confirm(
-        None,
+        describe_permanent_losses(data).as_deref(),
         &format!("Do this for {} of {}?", pluralize(count, "node"), cluster_name(snapshot)),
         args.yes,
     )
