@@ -243,14 +243,15 @@ pub(super) struct TypeMismatch {
     pub(super) path: Vec<PathSegment>,
     /// Line and column, as in [`SpannedValue`].
     pub(super) position: (u64, u64),
-    expected: String,
+    /// What is wrong, such as `expected a list`.
+    problem: String,
     found: Option<String>,
 }
 
 impl TypeMismatch {
     /// Returns whether a string was expected and another scalar was found, which quoting would fix.
     pub(super) fn is_fixed_by_quoting(&self) -> bool {
-        self.expected == "text"
+        self.problem == "expected text"
             && !matches!(self.found.as_deref(), Some("a list" | "an object" | "nothing"))
     }
 
@@ -289,12 +290,11 @@ impl fmt::Display for TypeMismatch {
         if !first {
             formatter.write_str(": ")?;
         }
-        write!(
-            formatter,
-            "expected {}, found {}",
-            self.expected,
-            self.found.as_deref().unwrap_or("something else")
-        )
+        formatter.write_str(&self.problem)?;
+        if self.problem.starts_with("expected ") {
+            write!(formatter, ", found {}", self.found.as_deref().unwrap_or("something else"))?;
+        }
+        Ok(())
     }
 }
 
@@ -302,12 +302,13 @@ impl std::error::Error for TypeMismatch {}
 
 impl de::Error for TypeMismatch {
     fn custom<T: fmt::Display>(message: T) -> Self {
-        Self { path: Vec::new(), position: (0, 0), expected: message.to_string(), found: None }
+        let problem = message.to_string();
+        Self { path: Vec::new(), position: (0, 0), problem, found: None }
     }
 
     fn invalid_type(_: Unexpected<'_>, expected: &dyn de::Expected) -> Self {
         let expected = expected.to_string();
-        Self::custom(match expected.as_str() {
+        let expected = match expected.as_str() {
             "a string" | "string or map" | "variant identifier" => "text",
             "a boolean" => "true or false",
             "i64" => "a whole number",
@@ -316,7 +317,8 @@ impl de::Error for TypeMismatch {
             other if other.starts_with("struct ") => "an object",
             other if other.starts_with("enum ") => "text",
             other => other,
-        })
+        };
+        Self::custom(format_args!("expected {expected}"))
     }
 
     fn invalid_value(found: Unexpected<'_>, expected: &dyn de::Expected) -> Self {
@@ -368,7 +370,7 @@ impl<'de> Deserializer<'de> for &'de SpannedValue {
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TypeMismatch> {
         match self.data {
             ValueData::Object(_) => self.deserialize_any(visitor),
-            _ => Err(<TypeMismatch as de::Error>::custom("an object").with_value(self)),
+            _ => Err(<TypeMismatch as de::Error>::invalid_type(Unexpected::Unit, &"a map").with_value(self)),
         }
     }
 
@@ -442,7 +444,7 @@ impl<'de> MapAccess<'de> for ObjectAccess<'de> {
         seed: V,
     ) -> Result<V::Value, TypeMismatch> {
         let Some((key, node)) = self.value.take() else {
-            return Err(de::Error::custom("a field's name before its value"));
+            return Err(de::Error::custom("a value has no name"));
         };
         seed.deserialize(node)
             .map_err(|error| error.with_value(node).with_parent(PathSegment::Field(key.clone())))

@@ -1282,3 +1282,13 @@ fn reads_yaml_with_bare_carriage_returns() {
     let text = format!("# two pods\n{POD}---\n{}", POD.replace("name: ", "name: other-"));
     assert_eq!(load(text.replace('\n', "\r")).unwrap().pods.loaded().len(), 2);
 }
+
+#[test]
+fn an_error_in_a_pod_template_names_the_field_without_its_value() {
+    let error = error_text(
+        "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec:\n  template:\n    \
+         spec:\n      containers:\n      - args: hunter2\n",
+    );
+    assert!(error.contains("spec.containers[0].args has the wrong type\n"), "{error}");
+    assert!(!error.contains("hunter2"), "{error}");
+}

@@ -32,7 +32,7 @@ pub enum SelectorOperator {
 
 /// A number or a percentage, such as `2` or `"50%"`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize, Serialize)]
-#[serde(untagged, expecting = "a whole number or text")]
+#[serde(untagged, expecting = "expected a whole number or text")]
 pub enum IntOrPercent {
     /// An absolute number.
     Int(i64),
@@ -51,7 +51,7 @@ impl std::fmt::Display for IntOrPercent {
 
 /// A container port given by number or by name.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize, Serialize)]
-#[serde(untagged, expecting = "a whole number or text")]
+#[serde(untagged, expecting = "expected a whole number or text")]
 pub enum PortRef {
     /// By number.
     Number(i64),

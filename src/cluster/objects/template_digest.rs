@@ -273,8 +273,12 @@ impl From<DigestedTemplate> for PodTemplate {
 impl<'de> Deserialize<'de> for DigestedTemplate {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let json = Value::deserialize(deserializer)?;
-        let mut template =
-            shared::from_parsed(|| PodTemplate::deserialize(&json)).map_err(D::Error::custom)?;
+        // The library's message quotes the value, which may be a credential.
+        let mut template = shared::from_parsed(|| PodTemplate::deserialize(&json))
+            .or_else(|_| shared::from_parsed(|| serde_path_to_error::deserialize(&json)))
+            .map_err(|error| {
+                D::Error::custom(format_args!("{} has the wrong type", error.path()))
+            })?;
         if let Some(time) = json["metadata"]["annotations"][RESTARTED_AT].as_str() {
             time.clone_into(&mut template.metadata.restarted_at);
         }
