@@ -78,6 +78,9 @@ const SCRATCH_DIRECTORIES: &[&str] = &[
     "/home/argocd",
     // Istio's proxy.
     "/var/lib/istio",
+    // Bitnami's Keycloak, whose data is always in a database.
+    "/bitnami/keycloak",
+    "/opt/bitnami/keycloak",
     // The certificates of Kueue's visibility server.
     "/visibility",
     // Kyverno.
@@ -258,7 +261,8 @@ fn classify_mount(spec: &PodSpec, container: &Container, mount: &str) -> EmptyDi
     if scratch || path.iter().any(|name| name == ".cache") || within(SCRATCH_DIRECTORIES) {
         EmptyDirContent::Scratch
     } else if !within(DATA_DIRECTORIES) && !holds_configured_directory(container, path) {
-        let is_generated = ["conf", "config", "etc"].iter().any(|name| path.ends_with(name));
+        let is_generated = ["conf", "config"].iter().any(|name| path.ends_with(name))
+            || path.iter().any(|name| name == "etc");
         if is_generated { EmptyDirContent::Scratch } else { EmptyDirContent::Unknown }
     } else if !holds_configured_directory(container, path)
         && (is_on_a_claim(spec, path) || is_cache(container))
@@ -329,6 +333,19 @@ mod tests {
         }))
         .unwrap();
         classify_mount(&spec, &spec.containers[0], empty_dir)
+    }
+
+    #[test]
+    fn bitnami_keeps_settings_beside_its_data() {
+        for (path, expected) in [
+            ("/bitnami/keycloak", EmptyDirContent::Scratch),
+            ("/opt/bitnami/keycloak/data", EmptyDirContent::Scratch),
+            ("/opt/bitnami/rabbitmq/etc/rabbitmq", EmptyDirContent::Scratch),
+            ("/opt/bitnami/rabbitmq/.rabbitmq/mnesia", EmptyDirContent::Unknown),
+            ("/bitnami/postgresql", EmptyDirContent::Data),
+        ] {
+            assert_eq!(content(path, "/backup"), expected, "{path}");
+        }
     }
 
     #[test]
