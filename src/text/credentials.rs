@@ -114,7 +114,11 @@ fn split_name(name: &str) -> Vec<String> {
 
 fn is_description(words: &[String]) -> bool {
     let (Some(first), Some(last)) = (words.first(), words.last()) else { return false };
-    DESCRIBING_WORDS.contains(&last.as_str()) || ["existing", "checksum"].contains(&first.as_str())
+    let is_pull_secret =
+        matches!(words, [.., pull, secret] if pull == "pull" && secret == "secret");
+    DESCRIBING_WORDS.contains(&last.as_str())
+        || ["existing", "checksum"].contains(&first.as_str())
+        || is_pull_secret
 }
 
 fn meaning(name: &str) -> Meaning {
@@ -267,7 +271,8 @@ fn unnamed_credential<'t>(before: &str, word: &'t str, after: &'t str) -> Option
         return map.trim_start_matches(' ').strip_prefix('{')?.split('}').next();
     }
     // The data source names of Go's MySQL driver have no scheme.
-    let (password, _) = first_value(after.strip_prefix(':')?, false).rsplit_once("@tcp(")?;
+    let (password, address) = first_value(after.strip_prefix(':')?, false).rsplit_once('@')?;
+    ["tcp(", "unix(", "(", "/"].iter().find(|start| address.starts_with(**start))?;
     is_literal(Meaning::Password, password).then_some(password)
 }
 
@@ -482,6 +487,7 @@ mod tests {
             assert_ne!(meaning(name), Meaning::Other, "{name}");
         }
         let others = ["secretName", "PASSWORD_FILE", "--tokenizer", "topologyKey", "key"];
+        assert_eq!(meaning("imagePullSecret"), Meaning::Other);
         for name in others.into_iter().chain(["existingSecret", "checksum/secret", "bypass"]) {
             assert_eq!(meaning(name), Meaning::Other, "{name}");
         }
@@ -501,6 +507,7 @@ mod tests {
             ("Authorization: Bearer a1", "Authorization: Bearer …"),
             ("mysql -uroot -pa1 db", "mysql -uroot -p… db"),
             ("me:a1@tcp(db:3306)/x", "me:…@tcp(db:3306)/x"),
+            ("me:a1@(db:3306)/", "me:…@(db:3306)/"),
             ("got hf_AbCdEfGhIjKlMnOpQrSt now", "got … now"),
             ("{name: DB_PASSWORD, value: 1234}", "{name: DB_PASSWORD, value: …"),
         ] {
