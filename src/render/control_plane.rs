@@ -51,7 +51,10 @@ impl view::ViewContent for ControlPlaneMembers {
         }
         let together = doc.reboot.as_ref().map(|reboot| {
             let text = reboot.main_message().unwrap_or("the control plane keeps working");
-            format!("To reboot them together is {}: {text}", reboot.findings.verdict().as_str())
+            format!(
+                "To reboot the chosen nodes together is {}: {text}",
+                reboot.findings.verdict().as_str()
+            )
         });
         vec![Listing::new("Nodes", table).with_legend(together)]
     }

@@ -392,12 +392,12 @@ impl<'a> Staging<'a> {
             ),
             format_assumption_for_names(
                 &may_not_restart,
-                "a restart of {}",
+                "the change restarts {}",
                 "the snapshot has no checksums to compare whole pod templates",
             ),
             format_assumption_for_names(
                 &with_credentials,
-                "a restart of {}",
+                "the change restarts {}, because its credentials may have changed",
                 "its manifest has a credential, which a snapshot cannot compare",
             ),
             format_assumption_for_names(

@@ -370,7 +370,7 @@ fn only_a_changed_template_restarts() {
     }
     let older = apply(&from_file(&saved.replace("\"digest\"", "\"dropped\"")), &next("hunter2"));
     assert_eq!(outcomes(&older), "Finishes 1");
-    assert!(older.header.assumed.iter().any(|it| it.what == "a restart of web"));
+    assert!(older.header.assumed.iter().any(|it| it.what == "the change restarts web"));
 }
 
 #[test]
