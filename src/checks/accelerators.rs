@@ -23,8 +23,8 @@ use crate::document::preflight::{EvictionRow, ReplacementOutcome};
 use crate::document::script::Script;
 use crate::document::statement::Statement;
 use crate::fixes::repair;
-use crate::gpustack::accelerators::is_accelerator;
 use crate::gpustack::models;
+use crate::kubernetes::accelerators::is_accelerator;
 use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::scheduling::{
     Constraint, Decision, IncomingPod, NodeState, Placement, Rejection, decide_on_node, requests,

@@ -8,7 +8,6 @@
 //! - Advice: `values` builds Helm settings from the types in `setting`, and `migration` builds the
 //!   commands that move models off a node.
 
-pub(crate) mod accelerators;
 pub mod components;
 pub(crate) mod extensions;
 pub mod install;

@@ -19,6 +19,7 @@
 //! Nothing here does I/O. Rules cite the upstream source that they follow, and report data that is
 //! missing from the snapshot as `NotRead` instead of guessing.
 
+pub(crate) mod accelerators;
 pub(crate) mod admission;
 pub(crate) mod api_extensions;
 pub(crate) mod autoscaling;

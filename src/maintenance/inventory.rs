@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::cluster::objects::{Node, Pod, ResourceList, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
-use crate::gpustack::accelerators::{device_family, is_accelerator};
+use crate::kubernetes::accelerators::{device_family, is_accelerator};
 use crate::kubernetes::quantity::Quantity;
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
 use crate::kubernetes::workloads::replica_set;

@@ -3,7 +3,7 @@
 
 use crate::cluster::objects::{Pod, RayService};
 use crate::cluster::snapshot::{Assumption, AssumptionBasis, Snapshot};
-use crate::gpustack::accelerators::is_accelerator;
+use crate::kubernetes::accelerators::is_accelerator;
 use crate::kubernetes::scheduling;
 
 use super::Member;

@@ -13,7 +13,7 @@ use crate::document::phrasing::{abbreviated_sentence_list, capitalize};
 use crate::document::script::Script;
 use crate::document::statement::Statement;
 use crate::fixes::{lasting, repair};
-use crate::gpustack::accelerators::is_accelerator;
+use crate::kubernetes::accelerators::is_accelerator;
 use crate::kubernetes::health;
 use crate::kubernetes::scheduling::{Constraint, NodeSet, Obstacle, Rejection};
 use crate::kubernetes::workloads::{Owner, WorkloadKey, stateful_set};

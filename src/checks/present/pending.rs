@@ -11,7 +11,7 @@ use crate::cluster::objects::{
 use crate::document::origin::Fault;
 use crate::document::phrasing::abbreviated_sentence_list;
 use crate::fixes::{lasting, recommended};
-use crate::gpustack::accelerators::is_accelerator;
+use crate::kubernetes::accelerators::is_accelerator;
 use crate::kubernetes::scheduling::{
     self, Constraint, Decision, IncomingPod, NodeConstraints, Obstacle, Rejection,
 };

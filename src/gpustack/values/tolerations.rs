@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use crate::cluster::objects::{Node, Taint, Toleration};
-use crate::gpustack::accelerators::is_accelerator;
+use crate::kubernetes::accelerators::is_accelerator;
 use crate::kubernetes::scheduling::CORDON_TAINT;
 use crate::kubernetes::taints;
 

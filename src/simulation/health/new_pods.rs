@@ -5,7 +5,7 @@
 
 use crate::cluster::objects::{ContainerStatus, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
-use crate::gpustack::accelerators::is_accelerator;
+use crate::kubernetes::accelerators::is_accelerator;
 use crate::kubernetes::health::{self, PodFault, StartStep};
 use crate::kubernetes::new_pod::Admission;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeConstraints, Placement};

@@ -13,7 +13,7 @@ use crate::cluster::objects::{
     WorkloadKind,
 };
 use crate::cluster::snapshot::Snapshot;
-use crate::gpustack::accelerators;
+use crate::kubernetes::accelerators;
 use crate::kubernetes::scheduling::{self, Placement};
 use crate::kubernetes::surge;
 use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
