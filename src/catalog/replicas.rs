@@ -13,6 +13,7 @@ use crate::document::action::WaitCondition;
 use crate::document::models::ModelCount;
 use crate::gpustack::components::{COMPONENT_LABEL, ComponentId, PART_OF_LABEL};
 use crate::gpustack::models::{self as gpustack, MODEL_KIND};
+use crate::kubernetes::patience;
 use crate::kubernetes::startup::{self, StartupRange};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
 use crate::kubernetes::{health, leases, readiness};
@@ -194,7 +195,7 @@ impl<'a> LeaderOnly<'a> {
         let are_starting = pods
             .iter()
             .filter(|pod| !health::has_worked(pod))
-            .all(|pod| health::is_overdue(snapshot, pod, 0) == Some(false));
+            .all(|pod| patience::is_overdue(snapshot, pod) == Some(false));
         // The standbys of GPUStack's components are Ready.
         let component = snapshot
             .deployments

@@ -14,6 +14,7 @@ use crate::document::preflight::{EvictionRow, WorkloadLoss};
 use crate::kubernetes::health;
 use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
 use crate::simulation::eviction::baseline::Baseline;
+use crate::simulation::health::is_starting;
 use crate::text::shell::shell_quote;
 
 /// The least timeout of a wait. It is generous because loading a model can take a long time.
@@ -251,9 +252,7 @@ fn ready_count_to_wait_for(
     let ready = i64::try_from(pods.len() - unready.len()).unwrap_or(i64::MAX);
     if *kind == WorkloadKind::StatefulSet {
         let desired = stateful_set::desired_replicas(snapshot.stateful_sets.find(namespace, name)?);
-        let broken = unready
-            .iter()
-            .any(|pod| !pod.is_creating_containers() || health::fault(snapshot, pod, 0).is_some());
+        let broken = unready.iter().any(|pod| !is_starting(snapshot, pod));
         return (broken && ready < desired).then_some(ready);
     }
     let Deployment { spec, status, .. } = snapshot.deployments.find(namespace, name)?;

@@ -4,7 +4,7 @@
 //!   in a snapshot, and `extensions` supplies their webhooks and APIs when those were not read.
 //!   `serving` covers GPUStack's own server and gateway.
 //! - Workloads: `tenants` covers pods owned by GPUStack's custom resources or admitted by Kueue,
-//!   `models` covers model pods without a controller, and `accelerators` recognizes GPU resources.
+//!   and `models` covers model pods without a controller.
 //! - Advice: `values` builds Helm settings from the types in `setting`, and `migration` builds the
 //!   commands that move models off a node.
 

@@ -4,6 +4,10 @@
 //! `docs/modules/devices/requests.md`) and from other device plugins. Any other extended resource,
 //! such as a network device, is treated as ordinary node capacity.
 
+use crate::cluster::objects::PodSpec;
+
+use super::scheduling;
+
 /// Resource names that GPUStack's operator uses for whole devices. Partial devices add a suffix.
 const WHOLE_DEVICE_RESOURCES: [&str; 9] = [
     "nvidia.com/gpu",
@@ -44,6 +48,23 @@ pub(crate) fn is_accelerator(resource: &str) -> bool {
         rest.is_some_and(|rest| rest.is_empty() || PARTIAL_DEVICE_SUFFIXES.contains(&rest))
     });
     known_to_operator || THIRD_PARTY_PREFIXES.iter().any(|name| resource.starts_with(name))
+}
+
+pub(crate) fn is_requested_by(spec: &PodSpec) -> bool {
+    scheduling::requests(spec).into_iter().any(|(name, count)| count > 0 && is_accelerator(&name))
+}
+
+/// Returns whether the pod of a DaemonSet installs, or waits for, the driver of its node. The GPU
+/// operators select such nodes by labels that start like the resource, or that NFD sets.
+pub(crate) fn needs_driver(spec: &PodSpec) -> bool {
+    let is_device_label = |key: &str| {
+        WHOLE_DEVICE_RESOURCES.iter().any(|name| key.starts_with(name))
+            || key
+                .strip_prefix("feature.node.kubernetes.io/")
+                .is_some_and(|feature| feature.starts_with("pci-") || feature.ends_with("-gpu"))
+    };
+    spec.node_selector.iter().any(|(key, _)| is_device_label(key))
+        || spec.containers.iter().any(|container| container.image.contains("device-plugin"))
 }
 
 /// Returns the name of the whole device that a resource counts or measures, in any mode.

@@ -1,5 +1,5 @@
-//! Finds why an existing pod does not work, and tells a stuck pod from one that is starting.
-//! `simulation::health` builds the state of a whole workload from that.
+//! Says what an existing pod is doing, and why it does not work. `patience` knows how long a start
+//! may take, and `simulation::health` builds the state of a whole workload.
 //!
 //! The waiting reasons are those of `pkg/kubelet/images/types.go` and
 //! `pkg/kubelet/kuberuntime/kuberuntime_container.go`.
@@ -11,16 +11,43 @@ use crate::kubernetes::crash_loops;
 use crate::text::quoted::Quoted;
 
 use super::host_ports::{self, BoundPort};
-use super::{clock, probes, scheduling, startup, taints};
+use super::patience::{self, unready_since};
+use super::{clock, scheduling, startup, taints};
 
-/// The time that any pod may take to start or to stop. It is the default `progressDeadlineSeconds`.
-pub(crate) const MIN_PATIENCE_SECONDS: u32 = 600;
+const IMAGE_ERRORS: [&str; 7] = [
+    "ErrImageNeverPull",
+    "ErrImagePull",
+    "ImageInspectError",
+    "ImagePullBackOff",
+    "InvalidImageName",
+    "RegistryUnavailable",
+    "SignatureValidationFailed",
+];
 
-const IMAGE_ERRORS: [&str; 4] =
-    ["ErrImageNeverPull", "ErrImagePull", "ImagePullBackOff", "InvalidImageName"];
+const CONFIG_ERRORS: [&str; 6] = [
+    "CreateContainerConfigError",
+    "CreateContainerError",
+    "PostStartHookError",
+    "PreCreateHookError",
+    "PreStartHookError",
+    "RunContainerError",
+];
 
-const CONFIG_ERRORS: [&str; 3] =
-    ["CreateContainerConfigError", "CreateContainerError", "RunContainerError"];
+/// What a pod is doing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Activity<'a> {
+    Serves,
+    /// It has a node, shows no error, and has not used up the time for its start.
+    Starts,
+    /// It has been Ready since its containers started, and has failed its probe only for minutes.
+    Falters,
+    /// It runs and is not Ready, but the files do not tell the time.
+    Undated,
+    /// It waits for a node, or only finished containers keep it from being Ready.
+    Waits,
+    Stops,
+    Fails(PodFault<'a>),
+}
 
 /// The reason why a pod does not work. The variants that say the most come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -95,13 +122,32 @@ pub(crate) fn has_process(snapshot: &Snapshot, pod: &Pod) -> bool {
         && (statuses.is_empty() || statuses.iter().any(ContainerStatus::is_running))
 }
 
-/// Returns the fault of a pod, or `None` if it works, starts, stops or waits in a queue.
-/// `peer_seconds` is the longest start of its peers.
-pub(crate) fn fault<'a>(
-    snapshot: &Snapshot,
-    pod: &'a Pod,
-    peer_seconds: u32,
-) -> Option<PodFault<'a>> {
+/// Returns what a pod is doing.
+pub(crate) fn activity<'a>(snapshot: &Snapshot, pod: &'a Pod) -> Activity<'a> {
+    if let Some(fault) = fault(snapshot, pod) {
+        return Activity::Fails(fault);
+    }
+    if is_serving(snapshot, pod) {
+        return Activity::Serves;
+    }
+    if pod.metadata.is_terminating() {
+        return Activity::Stops;
+    }
+    if pod.is_creating_containers() {
+        return Activity::Starts;
+    }
+    if pod.node().is_none() || pod.is_finished() || has_finished_container(pod) {
+        return Activity::Waits;
+    }
+    match patience::is_overdue(snapshot, pod) {
+        Some(_) if patience::has_relapsed(pod) => Activity::Falters,
+        Some(_) => Activity::Starts,
+        None => Activity::Undated,
+    }
+}
+
+/// Returns the fault of a pod, which is one part of its [`activity`].
+pub(crate) fn fault<'a>(snapshot: &Snapshot, pod: &'a Pod) -> Option<PodFault<'a>> {
     if is_serving(snapshot, pod) {
         return taken_host_port(snapshot, pod).map(|_| PodFault::HostPort);
     }
@@ -118,12 +164,12 @@ pub(crate) fn fault<'a>(
         return Some(PodFault::NodeDown { node });
     }
     if let Some(deadline) = pod.metadata.deletion_timestamp.get() {
-        let end = deadline.as_second() + i64::from(MIN_PATIENCE_SECONDS);
+        let end = deadline.as_second() + i64::from(patience::MIN_SECONDS);
         return clock::has_passed(snapshot, None, end)?.then_some(PodFault::Terminating);
     }
     if pod.node().is_none() {
         let is_refused = scheduling_failure(pod).is_some_and(|why| why.reason == "Unschedulable");
-        let is_forgotten = !is_queued(pod) && is_overdue(snapshot, pod, 0) == Some(true);
+        let is_forgotten = !is_queued(pod) && patience::is_overdue(snapshot, pod) == Some(true);
         return (is_refused || is_forgotten).then_some(PodFault::Unschedulable);
     }
 
@@ -136,12 +182,12 @@ pub(crate) fn fault<'a>(
     if taken_host_port(snapshot, pod).is_some() {
         return Some(PodFault::HostPort);
     }
-    if let Some(status) = crash_loops::find(snapshot, pod)
-        .or_else(|| find_unexplained_restarts(snapshot, pod, peer_seconds))
+    if let Some(status) =
+        crash_loops::find(snapshot, pod).or_else(|| find_unexplained_restarts(snapshot, pod))
     {
         return Some(PodFault::Crash { container: &status.name });
     }
-    (is_overdue(snapshot, pod, peer_seconds) == Some(true)).then_some(PodFault::Unready)
+    (patience::is_overdue(snapshot, pod) == Some(true)).then_some(PodFault::Unready)
 }
 
 /// Returns a crash loop or a failed pull, even if the pod is Ready at this moment or its node is silent.
@@ -210,38 +256,22 @@ pub(crate) fn waiting_state<'a>(pod: &'a Pod, container: &str) -> Option<&'a Con
     statuses(pod).find(|status| status.name == container)?.state.waiting.as_ref()
 }
 
-/// Returns the second since which a pod has not been Ready.
-fn unready_since(pod: &Pod) -> Option<i64> {
-    let times = pod.status.times;
-    if let Some(second) = times.unready {
-        return Some(second.get().into());
-    }
-    // Older snapshots lack that time. Only a Pending pod is known to have never been Ready.
-    if pod.status.phase != "Pending" {
-        return None;
-    }
-    // A simulated replacement carries the times of its predecessor, which was Ready.
-    let scheduled = times.scheduled.filter(|_| times.ready.is_none());
-    let written = pod.status.start_time.get().or(pod.metadata.creation_timestamp.get());
-    written.map(|time| time.as_second()).or(scheduled.map(|second| second.get().into()))
-}
-
 /// Returns for how long a pod has not been Ready, or has been past its grace period.
 pub(crate) fn seconds_unready(snapshot: &Snapshot, pod: &Pod) -> Option<i64> {
     let deadline = pod.metadata.deletion_timestamp.get().map(|time| time.as_second());
-    let since = deadline.or_else(|| unready_since(pod))?;
+    let since = deadline.or_else(|| unready_since(snapshot, pod))?;
     Some(clock::now_on(snapshot, pod.node())?.as_second() - since)
 }
 
 /// Returns whether a pod has not been Ready for this long. Without a date, nothing shows that.
 pub(crate) fn has_been_unready_for(snapshot: &Snapshot, pod: &Pod, seconds: u32) -> bool {
-    let end = unready_since(pod).map(|since| since + i64::from(seconds));
+    let end = unready_since(snapshot, pod).map(|since| since + i64::from(seconds));
     end.and_then(|end| clock::has_passed(snapshot, pod.node(), end)) == Some(true)
 }
 
 /// Returns a finalizer that has held a pod for minutes after the end of its grace period.
 pub(crate) fn overdue_finalizer<'a>(snapshot: &Snapshot, pod: &'a Pod) -> Option<&'a str> {
-    let end = pod.metadata.deletion_timestamp.get()?.as_second() + i64::from(MIN_PATIENCE_SECONDS);
+    let end = pod.metadata.deletion_timestamp.get()?.as_second() + i64::from(patience::MIN_SECONDS);
     let finalizer = pod.metadata.finalizers.first()?;
     // Files without a date do not show that it has only just begun.
     (clock::has_passed(snapshot, None, end) != Some(false)).then_some(finalizer.as_str())
@@ -258,11 +288,7 @@ pub(crate) fn restarting_container<'a>(
 
 /// Finds a loop without the last run of its container. The kubelet may have removed that, and older
 /// snapshots lack it.
-fn find_unexplained_restarts<'a>(
-    snapshot: &Snapshot,
-    pod: &'a Pod,
-    peer_seconds: u32,
-) -> Option<&'a ContainerStatus> {
+fn find_unexplained_restarts<'a>(snapshot: &Snapshot, pod: &'a Pod) -> Option<&'a ContainerStatus> {
     let unready_since = i64::from(pod.status.times.unready?.get());
     let status = crash_loops::unfinished_containers(pod).find(|status| {
         !status.ready
@@ -273,7 +299,7 @@ fn find_unexplained_restarts<'a>(
 
     let is_looping = match status.times.and_then(|times| times.running_since.get()) {
         Some(start) => {
-            let deadline = unready_since + start_patience(&pod.spec, peer_seconds);
+            let deadline = unready_since + patience::of_pod(snapshot, pod);
             start.as_second() > unready_since && clock::has_passed(snapshot, pod.node(), deadline)?
         }
         // An older snapshot has no state for a container that has exited.
@@ -290,43 +316,16 @@ pub(crate) fn was_rejected(pod: &Pod) -> bool {
             || pod.status.reason == "UnexpectedAdmissionError")
 }
 
-/// Returns whether a pod has not been Ready for longer than its probes and its peers allow for a
-/// start, or `None` if the times are not known.
-pub(crate) fn is_overdue(snapshot: &Snapshot, pod: &Pod, peer_seconds: u32) -> Option<bool> {
-    if has_finished_container(pod) {
-        return Some(false);
-    }
-
-    let since = unready_since(pod)?;
-    let patience = start_patience(&pod.spec, peer_seconds);
-    // A startup probe counts from the start of its container, and ends once it has passed
-    // (`pkg/kubelet/prober/worker.go`).
-    let unready = crash_loops::unfinished_containers(pod).filter(|status| !status.ready);
-    let deadlines = unready.map(|status| {
-        let start = status
-            .times
-            .and_then(|times| times.running_since.get())
-            .map_or(since, |start| start.as_second().max(since));
-        let has_probe =
-            crash_loops::spec_of(pod, status).is_some_and(|spec| spec.startup_probe.is_some());
-        if has_probe && status.started == Some(true) && start == since {
-            start + i64::from(MIN_PATIENCE_SECONDS)
-        } else {
-            start + patience
-        }
-    });
-    clock::has_passed(snapshot, pod.node(), deadlines.max().unwrap_or(since + patience))
-}
-
 /// Returns whether a pod had used up its time for a start when its node went down. The node controller
 /// keeps the transition time of a pod that is unready already (`pkg/controller/util/node`,
 /// MarkPodsNotReady).
 pub(crate) fn was_overdue_before_its_node_failed(snapshot: &Snapshot, pod: &Pod) -> bool {
     let node = pod.node().and_then(|name| snapshot.nodes.find("", name));
-    let (Some(since), Some(failed_at)) = (unready_since(pod), node.and_then(down_since)) else {
+    let (Some(since), Some(failed_at)) = (unready_since(snapshot, pod), node.and_then(down_since))
+    else {
         return false;
     };
-    since + start_patience(&pod.spec, 0) < failed_at
+    since + patience::of_pod(snapshot, pod) < failed_at
 }
 
 /// Returns the second at which a node went down, or else that of its last heartbeat.
@@ -340,22 +339,13 @@ pub(crate) fn down_since(node: &Node) -> Option<i64> {
 
 /// Returns whether a pod tells since when it is not Ready, but the files do not tell the time.
 pub(crate) fn has_unknown_age(snapshot: &Snapshot, pod: &Pod) -> bool {
-    unready_since(pod).is_some() && clock::now(snapshot).is_none()
+    unready_since(snapshot, pod).is_some() && clock::now(snapshot).is_none()
 }
 
 /// Returns whether only finished containers keep a pod from being Ready, as a step of a Tekton task does.
 pub(crate) fn has_finished_container(pod: &Pod) -> bool {
     crash_loops::unfinished_containers(pod).all(|status| status.ready)
         && pod.status.container_statuses.iter().any(|status| !status.ready)
-}
-
-/// Returns the seconds that the probes and the peers of a pod allow for its start.
-pub(crate) fn start_patience(spec: &PodSpec, peer_seconds: u32) -> i64 {
-    let limits = spec.all_containers().filter_map(probes::start_limit).map(|(_, seconds)| seconds);
-    limits
-        .chain([peer_seconds, startup::initial_delay(spec)])
-        .fold(MIN_PATIENCE_SECONDS, u32::max)
-        .into()
 }
 
 fn statuses(pod: &Pod) -> impl Iterator<Item = &ContainerStatus> {
@@ -446,7 +436,7 @@ pub(crate) fn lacks_network(snapshot: &Snapshot, node: &Node) -> bool {
     let since = conditions
         .find(|condition| condition.kind == NO_NETWORK && condition.status == "True")
         .and_then(|condition| condition.last_transition_time.get());
-    let end = since.map(|since| since.as_second() + i64::from(MIN_PATIENCE_SECONDS));
+    let end = since.map(|since| since.as_second() + i64::from(patience::MIN_SECONDS));
     end.and_then(|end| clock::has_passed(snapshot, None, end)) == Some(true)
 }
 
@@ -454,7 +444,7 @@ pub(crate) fn lacks_network(snapshot: &Snapshot, node: &Node) -> bool {
 pub(crate) fn is_new(snapshot: &Snapshot, meta: &Meta) -> bool {
     let times = clock::now(snapshot).zip(meta.creation_timestamp.get());
     times.is_some_and(|(now, created)| {
-        now.as_second() - created.as_second() < MIN_PATIENCE_SECONDS.into()
+        now.as_second() - created.as_second() < patience::MIN_SECONDS.into()
     })
 }
 
@@ -476,7 +466,7 @@ pub(crate) fn is_about_to_be_deleted(snapshot: &Snapshot, node: &Node) -> Option
         return Some(false);
     }
     let seconds = clock::now(snapshot)?.as_second() - down_since(node)?;
-    Some(seconds < MIN_PATIENCE_SECONDS.into())
+    Some(seconds < patience::MIN_SECONDS.into())
 }
 
 #[cfg(test)]
@@ -496,18 +486,35 @@ mod tests {
         cluster
     }
 
-    fn fault_in(cluster: &Snapshot, peer_seconds: u32) -> Option<PodFault<'_>> {
-        fault(cluster, cluster.pods.find("n", "p").unwrap(), peer_seconds)
+    fn fault_in(cluster: &Snapshot) -> Option<PodFault<'_>> {
+        fault(cluster, cluster.pods.find("n", "p").unwrap())
     }
 
     #[test]
-    fn a_pod_may_start_as_slowly_as_its_probes_and_peers_allow() {
+    fn a_pod_may_start_as_slowly_as_its_probes_allow() {
         let probe = "startupProbe: {periodSeconds: 60, failureThreshold: 30}";
-        assert_eq!(fault_in(&unready_for(9, "", ""), 0), None);
-        assert_eq!(fault_in(&unready_for(11, "", ""), 0), Some(PodFault::Unready));
-        assert_eq!(fault_in(&unready_for(11, "", ""), 900), None);
-        assert_eq!(fault_in(&unready_for(29, probe, ""), 0), None);
-        assert_eq!(fault_in(&unready_for(31, probe, ""), 0), Some(PodFault::Unready));
+        assert_eq!(fault_in(&unready_for(9, "", "")), None);
+        assert_eq!(fault_in(&unready_for(11, "", "")), Some(PodFault::Unready));
+        assert_eq!(fault_in(&unready_for(29, probe, "")), None);
+        assert_eq!(fault_in(&unready_for(31, probe, "")), Some(PodFault::Unready));
+    }
+
+    #[test]
+    fn a_pod_with_an_accelerator_starts_for_an_hour_unless_it_has_been_ready() {
+        let gpu = "resources: {requests: {nvidia.com/gpu: 1}}";
+        let started = |time: &str| format!("state: {{running: {{startedAt: '{time}Z'}}}}");
+        let (now, earlier) = (started("2026-01-01T00:00:01"), started("2025-12-31T00:00:00"));
+        for (minute, container, status, expected) in [
+            (9, "", &now, Activity::Starts),
+            (59, gpu, &now, Activity::Starts),
+            (59, "", &now, Activity::Fails(PodFault::Unready)),
+            (9, gpu, &earlier, Activity::Falters),
+            (11, gpu, &earlier, Activity::Fails(PodFault::Unready)),
+        ] {
+            let cluster = unready_for(minute, container, status);
+            let pod = cluster.pods.find("n", "p").unwrap();
+            assert_eq!(activity(&cluster, pod), expected, "{minute} {container} {status}");
+        }
     }
 
     #[test]
@@ -632,7 +639,7 @@ mod tests {
                 &format!("restartCount: {restarts}, state: {state}, lastState: {last}"),
             );
             assert_eq!(
-                fault_in(&cluster, 0),
+                fault_in(&cluster),
                 loops.then_some(PodFault::Crash { container: "c" }),
                 "{what}"
             );
@@ -654,7 +661,7 @@ mod tests {
                 Some(PodFault::Crash { container: "c" }),
             ),
         ] {
-            assert_eq!(fault_in(&unready_for(minute, container, &status), 0), expected, "{status}");
+            assert_eq!(fault_in(&unready_for(minute, container, &status)), expected, "{status}");
         }
     }
 
@@ -686,7 +693,7 @@ mod tests {
             ));
             cluster.observed_at = format!("2026-01-01T00:{minute:02}:00Z").parse().ok();
             let expected = is_stuck.then_some(PodFault::Unschedulable);
-            assert_eq!(fault_in(&cluster, 0), expected, "{spec} {status} {minute}");
+            assert_eq!(fault_in(&cluster), expected, "{spec} {status} {minute}");
         }
     }
 
@@ -695,6 +702,7 @@ mod tests {
         let container = "c";
         for (status, expected) in [
             ("state: {waiting: {reason: ErrImagePull}}", Some(PodFault::Image { container })),
+            ("state: {waiting: {reason: ImageInspectError}}", Some(PodFault::Image { container })),
             ("state: {waiting: {reason: CrashLoopBackOff}}", Some(PodFault::Crash { container })),
             (
                 "state: {waiting: {reason: CreateContainerConfigError}}",
@@ -704,7 +712,7 @@ mod tests {
             ("restartCount: 5, state: {running: {startedAt: '2026-01-01T00:00:01Z'}}", None),
             ("state: {waiting: {reason: ContainerCreating}}", None),
         ] {
-            assert_eq!(fault_in(&unready_for(1, "", status), 0), expected, "{status}");
+            assert_eq!(fault_in(&unready_for(1, "", status)), expected, "{status}");
         }
     }
 }

@@ -41,6 +41,7 @@ pub(crate) mod names;
 pub(crate) mod new_pod;
 pub(crate) mod node_lifecycle;
 pub(crate) mod node_plugins;
+pub(crate) mod patience;
 pub(crate) mod pdb_analysis;
 pub(crate) mod pod_admission;
 pub(crate) mod preemption;

@@ -19,7 +19,7 @@ use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
 use crate::simulation::eviction::model::{Budget, Candidate};
 use crate::simulation::eviction::state::PodFate;
 use crate::simulation::eviction::trace::Trace;
-use crate::simulation::health::WorkloadPods;
+use crate::simulation::health::will_start;
 
 use super::{CheckContext, DrainCheck};
 
@@ -287,17 +287,10 @@ pub(crate) fn pods_needing_manual_action<'a>(
 fn is_replaced(context: &CheckContext<'_>, id: CandidateId) -> bool {
     let trace = context.trace;
     let candidate = &trace.model.candidates[id];
-    (health::has_worked(candidate.pod) || is_starting(context, candidate))
+    (health::has_worked(candidate.pod) || will_start(context.snapshot, candidate.pod) == Some(true))
         && context.may_be_removed(id)
         && !candidate.is_victim
         && trace.final_states.iter().any(|end| trace.replacement(end, id).is_some())
-}
-
-fn is_starting(context: &CheckContext<'_>, candidate: &Candidate<'_>) -> bool {
-    candidate.workload.is_some_and(|id| {
-        let key = &context.trace.model.workloads[id].key;
-        WorkloadPods::find(context.snapshot, key).is_starting(candidate.pod)
-    })
 }
 
 /// Reports `replica-never-ready` for the pods from `pods_needing_manual_action`.

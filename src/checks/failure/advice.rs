@@ -13,7 +13,7 @@ use crate::kubernetes::health;
 use crate::kubernetes::node_lifecycle::lost_zone;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod};
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::simulation::health::WorkloadPods;
+use crate::simulation::health::{WorkloadPods, is_starting};
 
 use super::FailureContext;
 
@@ -32,7 +32,7 @@ pub(super) fn wait_for_peers(context: &FailureContext<'_>, key: &WorkloadKey) ->
         .pods
         .iter()
         .filter(|pod| !context.nodes.iter().any(|node| pod.node() == Some(node.as_str())));
-    let has_peer = elsewhere.any(|pod| !health::has_worked(pod) && workload.is_starting(pod));
+    let has_peer = elsewhere.any(|pod| is_starting(context.snapshot, pod));
     let step = format!("wait until the starting pods of {} are Ready, then check again", key.name);
     has_peer.then(|| Remedy::new(step))
 }

@@ -12,6 +12,7 @@ use crate::document::risk::Cause;
 use crate::fixes::{lasting, repair, scale};
 use crate::kubernetes::crash_loops;
 use crate::kubernetes::health::{self, PodFault, StartStep};
+use crate::kubernetes::patience;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::health::WorkloadPods;
 
@@ -166,7 +167,7 @@ impl RootCause {
             }
         };
         let is_undated = pod.is_some_and(|pod| {
-            pod.status.phase == "Running" && health::is_overdue(facts.snapshot, pod, 0).is_none()
+            pod.status.phase == "Running" && patience::is_overdue(facts.snapshot, pod).is_none()
         });
         Self {
             is_stuck: false,

@@ -12,6 +12,7 @@ use crate::document::origin::Fault;
 use crate::document::phrasing::format_age;
 use crate::gpustack::components::ComponentId;
 use crate::kubernetes::health::{self, PodFault};
+use crate::kubernetes::patience;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::health::{Health, Progress, Symptom, Wait, WorkloadPods};
 
@@ -145,7 +146,7 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
     }
 
     fn is_refused_by_scheduler(&self, pod: &Pod) -> bool {
-        health::fault(self.snapshot, pod, 0) == Some(PodFault::Unschedulable)
+        health::fault(self.snapshot, pod) == Some(PodFault::Unschedulable)
     }
 
     fn cause_of(&self, symptom: Symptom<'a>) -> Option<RootCause> {
@@ -180,7 +181,7 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
             Health::Stuck(Symptom::RolloutFailed(_)) => None,
             _ => self.seconds_unchanged(),
         };
-        match seconds.filter(|seconds| *seconds >= health::MIN_PATIENCE_SECONDS.into()) {
+        match seconds.filter(|seconds| *seconds >= patience::MIN_SECONDS.into()) {
             Some(seconds) => {
                 format!("the rollout of {name} has been stalled for {}", format_age(seconds))
             }

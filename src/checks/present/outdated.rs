@@ -63,12 +63,12 @@ fn is_repaired(
 
     let (current, _) = revision::split_by_revision(state.snapshot, workload, &state.pods);
     !fails_again(state, pod, &workload.template().spec)
-        && current.iter().all(|peer| health::fault(state.snapshot, peer, 0).is_none())
+        && current.iter().all(|peer| health::fault(state.snapshot, peer).is_none())
 }
 
 /// Returns whether a new template still has the image that fails, or still fits on no node.
 fn fails_again(state: &WorkloadState<'_, '_>, pod: &Pod, template: &PodSpec) -> bool {
-    match health::fault(state.snapshot, pod, 0) {
+    match health::fault(state.snapshot, pod) {
         Some(PodFault::Image { container }) => {
             image_of(&pod.spec, container) == image_of(template, container)
         }

@@ -9,7 +9,7 @@ use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::health;
 use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::simulation::health::WorkloadPods;
+use crate::simulation::health::{WorkloadPods, is_starting};
 
 /// A workload with this many Ready pods is graded as redundant, with or without its starting pods.
 const REDUNDANT_READY_PODS: i64 = 2;
@@ -50,7 +50,7 @@ fn waiting_workload(snapshot: &Snapshot, pod: &Pod) -> Option<WorkloadKey> {
     };
 
     let needs_pod = !workload.is_complete() && workload.ready < REDUNDANT_READY_PODS;
-    (needs_pod && workload.is_starting(pod)).then_some(workload.key)
+    (needs_pod && is_starting(snapshot, pod)).then_some(workload.key)
 }
 
 #[cfg(test)]

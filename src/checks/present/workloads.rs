@@ -54,7 +54,7 @@ fn cut_off_models(workers: &WorkloadState<'_, '_>) -> Vec<Finding> {
     let stuck = workers
         .pods
         .iter()
-        .filter(|pod| models::is_worker(pod) && health::fault(snapshot, pod, 0).is_some());
+        .filter(|pod| models::is_worker(pod) && health::fault(snapshot, pod).is_some());
     let behind = stuck.flat_map(|worker| snapshot.pods.loaded_on_node(&worker.node_name));
     let mut down = Replicas::of_gpustack(snapshot, behind);
     down.retain(|model| {
@@ -116,7 +116,7 @@ pub(crate) fn of_pending_pods<'a>(
 ) -> Vec<Finding> {
     let snapshot = facts.snapshot;
     let (mut findings, mut seen) = (Vec::new(), BTreeSet::new());
-    for pod in pods.filter(|pod| health::fault(snapshot, pod, 0) == Some(PodFault::Unschedulable)) {
+    for pod in pods.filter(|pod| health::fault(snapshot, pod) == Some(PodFault::Unschedulable)) {
         let (namespace, name) = pod.key();
         let key = workloads::workload_key(snapshot, pod)
             .unwrap_or_else(|| WorkloadKey::new("Pod", namespace, name));
@@ -270,7 +270,7 @@ fn describe(
 
 fn terminating_finding(state: &WorkloadState<'_, '_>, pod: &Pod) -> Option<Finding> {
     let deadline = pod.metadata.deletion_timestamp.get()?;
-    if health::fault(state.facts.snapshot, pod, 0) != Some(PodFault::Terminating) {
+    if health::fault(state.facts.snapshot, pod) != Some(PodFault::Terminating) {
         return None;
     }
     let is_drained = state.facts.node_of(pod).is_some_and(|node| node.spec.unschedulable);

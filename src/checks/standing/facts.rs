@@ -260,7 +260,7 @@ impl<'a> ClusterFacts<'a> {
             let why = format!("port {} is taken by {}", port.port, other.metadata.name);
             return (ReplicaState::CrashLoops, Some(why));
         }
-        if let Some(PodFault::Crash { container }) = health::fault(self.snapshot, pod, 0) {
+        if let Some(PodFault::Crash { container }) = health::fault(self.snapshot, pod) {
             let exit =
                 crash_loops::find(self.snapshot, pod).and_then(crash_loops::describe_last_exit);
             let why = match exit {

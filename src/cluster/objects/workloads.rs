@@ -46,6 +46,8 @@ slim! {
         strategy: Shared<DeploymentStrategy>,
         /// How long a new pod must stay Ready before it counts as available.
         min_ready_seconds: i64,
+        /// How long a rollout may go without progress. Older snapshots lack it.
+        progress_deadline_seconds: i64,
         /// Whether rollouts are paused.
         paused: bool,
     }

@@ -73,9 +73,7 @@ fn fingerprint(snapshot: &Snapshot) -> u64 {
     for pod in snapshot.pods.loaded() {
         (pod.key(), pod.node(), health::has_worked(pod), pod.metadata.is_terminating())
             .hash(&mut hasher);
-        health::fault(snapshot, pod, 0)
-            .map(|fault| std::mem::discriminant(&fault))
-            .hash(&mut hasher);
+        health::fault(snapshot, pod).map(|fault| std::mem::discriminant(&fault)).hash(&mut hasher);
     }
     hasher.finish()
 }

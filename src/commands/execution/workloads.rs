@@ -10,6 +10,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::drain_report::RecoveringWorkload;
 use crate::document::finding::ObjectRef;
 use crate::document::preflight::WorkloadLoss;
+use crate::kubernetes::health::PodFault;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::{health, probes};
 use crate::maintenance::records::rivals::serving_workload;
@@ -187,7 +188,12 @@ impl WatchedWorkloads {
 
 /// Returns the time that an unready pod may need, or `None` if it has a fault.
 pub(crate) fn start_seconds(snapshot: &Snapshot, pod: &Pod) -> Option<u32> {
-    if health::fault(snapshot, pod, MIN_START_SECONDS).is_some() {
+    // A poll reads no owners, so it does not show how long the peers of a pod took.
+    let may_start = match health::fault(snapshot, pod) {
+        Some(PodFault::Unready) => !health::has_been_unready_for(snapshot, pod, MIN_START_SECONDS),
+        fault => fault.is_none(),
+    };
+    if !may_start {
         return None;
     }
     let limits = pod.spec.containers.iter().filter_map(probes::start_limit);

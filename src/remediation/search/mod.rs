@@ -39,6 +39,7 @@ use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::health::WorkloadPods;
+use crate::simulation::health::is_starting;
 
 use super::change::{Change, NamespacedName, with_change, without_change};
 use super::modified_cluster::ClusterBuilder;
@@ -440,10 +441,7 @@ impl<'a> Search<'a> {
     fn is_pod_stuck_unready(&self, row: &EvictionRow) -> bool {
         let snapshot = self.clusters.base;
         let Some(pod) = snapshot.pods.find(&row.namespace, &row.pod) else { return false };
-        let started = pod.status.start_time.get();
-        let age = snapshot.observed_at.zip(started).map(|(now, then)| (now - then).get_seconds());
-        let is_new = age.is_some_and(|age| age <= health::MIN_PATIENCE_SECONDS.into());
-        !health::has_worked(pod) && (!is_new || health::fault(snapshot, pod, 0).is_some())
+        !health::has_worked(pod) && !is_starting(snapshot, pod)
     }
 
     /// Runs the full simulation with these changes. Returns `None` if one cannot be applied.

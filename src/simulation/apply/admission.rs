@@ -114,7 +114,7 @@ pub(crate) fn termination_blocker(snapshot: &Snapshot, pod: &Pod) -> Option<Term
     let meta = &pod.metadata;
     if meta.is_terminating()
         && meta.finalizers.is_empty()
-        && health::fault(snapshot, pod, 0) == Some(health::PodFault::Terminating)
+        && health::fault(snapshot, pod) == Some(health::PodFault::Terminating)
     {
         return Some(TerminationBlocker::Overdue);
     }

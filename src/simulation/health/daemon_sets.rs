@@ -38,7 +38,7 @@ impl<'a> WorkloadPods<'a> {
         // The controller creates no pod for a node while an old one stays Terminating there.
         let held = pods.iter().filter(|pod| {
             pod.metadata.is_terminating()
-                && health::fault(snapshot, pod, 0) == Some(PodFault::Terminating)
+                && health::fault(snapshot, pod) == Some(PodFault::Terminating)
                 && node_of(pod).is_some_and(|node| daemon_set::selects(set, node))
                 && pods
                     .iter()

@@ -9,6 +9,8 @@ mod daemon_sets;
 mod new_pods;
 mod progress;
 
+pub(crate) use new_pods::{is_starting, will_start};
+
 use crate::catalog::operators;
 use crate::catalog::replicas::LeaderOnly;
 use crate::cluster::objects::{Deployment, DeploymentCondition, Pod, StatefulSet, WorkloadKind};
@@ -16,7 +18,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::health::{self, PodFault};
 use crate::kubernetes::pod_admission::last_attempt;
 use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
-use crate::kubernetes::{clock, startup};
+use crate::kubernetes::{clock, patience};
 use crate::text::quoted::Quoted;
 
 /// The number of recent rejections by a kubelet that show a loop. A reboot leaves one or two.
@@ -191,11 +193,6 @@ impl<'a> WorkloadPods<'a> {
         metadata.is_some_and(|metadata| metadata.is_terminating())
     }
 
-    /// Returns the longest start of its pods.
-    fn peer_seconds(&self) -> u32 {
-        startup::estimate(self.snapshot, self.pods.iter().copied()).map_or(0, |range| range.max)
-    }
-
     /// Returns the pods that do not serve, although they should.
     fn unready_pods(&self) -> impl Iterator<Item = &'a Pod> {
         self.pods
@@ -208,10 +205,9 @@ impl<'a> WorkloadPods<'a> {
         if self.ready == count(self.pods.iter()) {
             return None;
         }
-        let (peer_seconds, has_standbys) = (self.peer_seconds(), self.ready_leader().is_some());
+        let has_standbys = self.ready_leader().is_some();
         let pods = self.pods.iter().copied().filter(|pod| !health::is_queued(pod));
-        let faults =
-            pods.filter_map(|pod| Some((pod, health::fault(self.snapshot, pod, peer_seconds)?)));
+        let faults = pods.filter_map(|pod| Some((pod, health::fault(self.snapshot, pod)?)));
         let counted = faults.filter(|(_, fault)| match fault {
             PodFault::Unready => !has_standbys,
             // A workload with all its Ready pods has replaced these.
@@ -223,7 +219,7 @@ impl<'a> WorkloadPods<'a> {
 
     /// Returns whether a pod is unschedulable, and may still get room or a new node.
     fn awaits_node(&self, pod: &Pod, fault: PodFault<'_>) -> bool {
-        fault == PodFault::Unschedulable && health::is_overdue(self.snapshot, pod, 0) != Some(true)
+        fault == PodFault::Unschedulable && patience::is_overdue(self.snapshot, pod) != Some(true)
     }
 
     fn symptom_of_missing_pods(&self, unready: &[&Pod]) -> Option<Symptom<'a>> {
@@ -249,7 +245,7 @@ impl<'a> WorkloadPods<'a> {
         // These controllers wait until the object of a pod has been removed.
         if matches!(self.key.kind, WorkloadKind::StatefulSet | WorkloadKind::DaemonSet) {
             let is_held =
-                |pod: &&Pod| health::fault(self.snapshot, pod, 0) == Some(PodFault::Terminating);
+                |pod: &&Pod| health::fault(self.snapshot, pod) == Some(PodFault::Terminating);
             if let Some(pod) = finished.into_iter().find(is_held) {
                 return Some(Symptom::Pod(pod, PodFault::Terminating));
             }
@@ -276,8 +272,7 @@ impl<'a> WorkloadPods<'a> {
             rejected.retain(|pod| self.pods.iter().all(|other| other.node() != pod.node()));
             return rejected.pop().filter(|_| self.count_missing() > 0);
         }
-        let recent =
-            clock::now(self.snapshot)?.as_second() - i64::from(health::MIN_PATIENCE_SECONDS);
+        let recent = clock::now(self.snapshot)?.as_second() - i64::from(patience::MIN_SECONDS);
         rejected.retain(|pod| {
             let start = pod.status.start_time;
             start > last_accepted && start.get().is_some_and(|time| time.as_second() > recent)

@@ -3,18 +3,16 @@
 //! A stuck pod shows that another pod of its template may fail, too. That is only a doubt: the
 //! simulations try both outcomes. It takes longer to arise than a fault, because a kubelet retries.
 
+use crate::catalog::operators;
+use crate::catalog::replicas::LeaderOnly;
 use crate::cluster::objects::{ContainerStatus, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::accelerators::is_accelerator;
-use crate::kubernetes::health::{self, PodFault, StartStep};
+use crate::kubernetes::health::{self, Activity, PodFault, StartStep};
 use crate::kubernetes::new_pod::Admission;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeConstraints, Placement};
-use crate::kubernetes::{clock, crash_loops};
+use crate::kubernetes::{clock, crash_loops, patience, workloads};
 
 use super::{Health, Progress, Symptom, WorkloadPods, daemon_sets};
-
-/// The time that a pod with an accelerator gets for its image and its model.
-const MODEL_PATIENCE_SECONDS: u32 = 3600;
 
 /// The restarts whose back-offs add up to ten minutes. Each crash resets the time of a pod without a probe.
 const RESTARTS_IN_TEN_MINUTES: i64 = 6;
@@ -22,35 +20,31 @@ const RESTARTS_IN_TEN_MINUTES: i64 = 6;
 /// Pods that start within this time were created together, so neither is evidence against the other.
 const SAME_BATCH_SECONDS: i64 = 60;
 
+/// Returns whether a pod that has a node, and is not Ready, is expected to become Ready by itself.
+pub(crate) fn is_starting(snapshot: &Snapshot, pod: &Pod) -> bool {
+    !pod.is_ready()
+        && will_start(snapshot, pod) == Some(true)
+        && health::activity(snapshot, pod) == Activity::Starts
+        && operators::identify_operator(snapshot, pod)
+            .is_none_or(|operator| operator.ready_precondition().is_none())
+}
+
+/// Like [`is_starting`], but it includes a pod that falters, and returns `None` if only the date of
+/// the files would tell.
+pub(crate) fn will_start(snapshot: &Snapshot, pod: &Pod) -> Option<bool> {
+    let has_time = match health::activity(snapshot, pod) {
+        Activity::Starts | Activity::Falters => Some(true),
+        Activity::Undated if health::has_unknown_age(snapshot, pod) => None,
+        _ => return Some(false),
+    };
+    let is_standby = !pod.is_creating_containers()
+        && workloads::workload_key(snapshot, pod).is_some_and(|key| {
+            LeaderOnly::of(snapshot, &key).is_some() && WorkloadPods::find(snapshot, &key).ready > 0
+        });
+    if is_standby { Some(false) } else { has_time }
+}
+
 impl WorkloadPods<'_> {
-    /// Returns whether a pod that has a node, and is not Ready, is expected to become Ready.
-    pub(crate) fn is_starting(&self, pod: &Pod) -> bool {
-        self.will_start(pod) == Some(true)
-    }
-
-    /// Like [`Self::is_starting`], but returns `None` if only the date of the files would tell.
-    pub(crate) fn will_start(&self, pod: &Pod) -> Option<bool> {
-        let snapshot = self.snapshot;
-        if pod.node().is_none()
-            || pod.metadata.is_terminating()
-            || !snapshot.is_kubelet_responsive(pod)
-        {
-            return Some(false);
-        }
-        let peer_seconds = self.peer_seconds();
-        let has_time = match health::fault(snapshot, pod, peer_seconds) {
-            Some(PodFault::Unready) => Some(is_loading_model(snapshot, pod)),
-            Some(_) => Some(false),
-            None if pod.is_creating_containers() => Some(true),
-            None if health::has_finished_container(pod) => Some(false),
-            None if health::is_overdue(snapshot, pod, peer_seconds) == Some(false) => Some(true),
-            None if health::has_unknown_age(snapshot, pod) => None,
-            None => Some(false),
-        };
-        let is_standby = || !pod.is_creating_containers() && self.ready_leader().is_some();
-        if has_time == Some(false) || is_standby() { Some(false) } else { has_time }
-    }
-
     /// Returns whether a pod of a StatefulSet is stopping in time. Its successor gets its name.
     pub(crate) fn is_being_replaced(&self, pod: &Pod) -> bool {
         let Some(deadline) = pod.metadata.deletion_timestamp.get() else { return false };
@@ -72,7 +66,7 @@ impl WorkloadPods<'_> {
 
     /// Returns whether its pods that are not Ready are expected to be, without help.
     pub(crate) fn is_on_its_way(&self) -> bool {
-        let is_coming = |pod: &&Pod| self.is_starting(pod) || self.is_being_replaced(pod);
+        let is_coming = |pod: &&Pod| is_starting(self.snapshot, pod) || self.is_being_replaced(pod);
         matches!(self.health(), Health::Starting(_)) && self.pods.iter().any(is_coming)
     }
 
@@ -151,12 +145,12 @@ impl WorkloadPods<'_> {
             return None;
         }
 
-        let fault = health::fault(snapshot, pod, self.peer_seconds())?;
-        let has_lasted = health::has_been_unready_for(snapshot, pod, health::MIN_PATIENCE_SECONDS);
+        let fault = health::fault(snapshot, pod)?;
+        let has_lasted = health::has_been_unready_for(snapshot, pod, patience::MIN_SECONDS);
         let counts = match fault {
             PodFault::Image { .. } | PodFault::Config { .. } => has_lasted,
             PodFault::Crash { .. } => has_lasted || has_crashed_for_long(snapshot, pod),
-            PodFault::Unready => !is_loading_model(snapshot, pod) && self.ready_leader().is_none(),
+            PodFault::Unready => self.ready_leader().is_none(),
             PodFault::Unschedulable => {
                 let is_unseen = health::scheduling_failure(pod).is_none();
                 let fits =
@@ -194,16 +188,6 @@ fn is_younger(peer: &Pod, pod: &Pod) -> bool {
 fn has_crashed_for_long(snapshot: &Snapshot, pod: &Pod) -> bool {
     crash_loops::find(snapshot, pod)
         .is_some_and(|status| status.restart_count >= RESTARTS_IN_TEN_MINUTES)
-}
-
-/// Returns whether a pod with an accelerator shows no error, and is within its time to load.
-fn is_loading_model(snapshot: &Snapshot, pod: &Pod) -> bool {
-    let shows_error = pod.status.restart_count() >= ContainerStatus::MIN_LOOP_RESTARTS
-        || matches!(health::start_step(pod), StartStep::Waiting(waiting) if !waiting.is_ordinary());
-    let mut requests = scheduling::requests(&pod.spec).into_iter();
-    !shows_error
-        && requests.any(|(name, count)| count > 0 && is_accelerator(&name))
-        && !health::has_been_unready_for(snapshot, pod, MODEL_PATIENCE_SECONDS)
 }
 
 /// Names a stuck pod and its fault, as a clause about a new pod.

@@ -5,7 +5,7 @@ use std::num::NonZeroU32;
 use crate::catalog::operators;
 use crate::cluster::objects::{Deployment, DeploymentCondition, Pod, Time};
 use crate::kubernetes::workloads::{self, stateful_set};
-use crate::kubernetes::{clock, health};
+use crate::kubernetes::{clock, patience, startup};
 use crate::simulation::rollout::{Workload, revision};
 
 use super::{Symptom, WorkloadPods, count};
@@ -69,7 +69,10 @@ impl<'a> WorkloadPods<'a> {
     /// Returns whether nothing has changed for longer than a start takes, or `None` without a date.
     pub(super) fn has_stood_still(&self) -> Option<bool> {
         let template = workloads::pod_template(self.snapshot, &self.key)?;
-        let patience = health::start_patience(&template.spec, self.peer_seconds());
+        let of_peers = startup::estimate(self.snapshot, self.pods.iter().copied());
+        let patience = patience::of_spec(&template.spec)
+            .max(of_peers.map_or(0, |range| range.max.into()))
+            .max(self.deployment().map_or(0, patience::of_rollout));
         let end = self.last_change()?.saturating_add(patience);
         clock::has_passed(self.snapshot, None, end.saturating_add(self.min_ready_seconds()))
     }

@@ -1,6 +1,6 @@
 //! The static input of all runs of some rollouts: the pods that take part.
 
-use std::cell::{LazyCell, RefCell};
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
@@ -23,6 +23,7 @@ use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, Placem
 use crate::kubernetes::{node_plugins, probes, runnability, startup};
 use crate::simulation::apply::admission::{TerminationBlocker, termination_blocker};
 use crate::simulation::health::WorkloadPods;
+use crate::simulation::health::will_start;
 
 use super::admission::{Interception, counts};
 use super::plan::{MAX_REPLICAS, Plan, Strategy, Workload};
@@ -155,11 +156,8 @@ impl<'a> GroupModel<'a> {
             exclusive.iter().copied().filter(|it| pod.spec.writes_to_claim(it)).collect()
         };
         let snapshot = self.snapshot();
-        let workload = LazyCell::new(|| {
-            WorkloadPods::new(snapshot, &plan.rollout.key(), plan.existing_pods().collect(), None)
-        });
         let is_starting = |pod: &Pod| {
-            if health::has_worked(pod) { Some(false) } else { workload.will_start(pod) }
+            if health::has_worked(pod) { Some(false) } else { will_start(snapshot, pod) }
         };
         for pod in &plan.old {
             let may_wait = waits_for_deletion

@@ -174,7 +174,7 @@ impl<'a> Simulator<'a> {
 }
 
 fn stays_terminating(snapshot: &Snapshot, pod: &Pod) -> bool {
-    pod.metadata.is_terminating() && health::fault(snapshot, pod, 0) == Some(PodFault::Terminating)
+    pod.metadata.is_terminating() && health::fault(snapshot, pod) == Some(PodFault::Terminating)
 }
 
 fn is_leaving(snapshot: &Snapshot, pod: &Pod) -> bool {

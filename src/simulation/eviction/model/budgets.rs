@@ -12,7 +12,7 @@ use crate::kubernetes::health;
 use crate::kubernetes::selectors;
 use crate::kubernetes::versions::SYNCS_ALL_MATCHING_PDBS;
 use crate::kubernetes::workloads;
-use crate::simulation::health::WorkloadPods;
+use crate::simulation::health::{WorkloadPods, is_starting};
 
 use super::super::ids::{BudgetId, CandidateId, ControllerId, WorkloadId};
 use super::pod_templates::PodTemplates;
@@ -182,7 +182,7 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
         }
         let Some(key) = workloads::workload_key(snapshot, pod) else { return !is_stopping };
         let workload = WorkloadPods::find(snapshot, &key);
-        workload.is_starting(pod) || workload.is_being_replaced(pod)
+        is_starting(snapshot, pod) || workload.is_being_replaced(pod)
     }
 
     /// Returns the unread data that prevents recomputing the PDB's status, if any.

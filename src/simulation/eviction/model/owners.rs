@@ -25,7 +25,7 @@ use crate::kubernetes::workloads::{
 };
 use crate::kubernetes::{host_ports, preemption, readiness};
 
-use crate::simulation::health::WorkloadPods;
+use crate::simulation::health::{WorkloadPods, is_starting};
 
 use super::super::baseline::WorkloadPod;
 use super::super::ids::{CandidateId, ControllerId, WaitingId, WorkloadId};
@@ -391,9 +391,9 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             doubt: None,
             gate_setters: Vec::new(),
             template_untried: assumed && failing.is_some()
-                || self
-                    .pods_with_next_template(owner, pod)
-                    .is_some_and(|same_revision| same_revision.is_empty()),
+                || self.pods_with_next_template(owner, pod).is_some_and(|same_revision| {
+                    same_revision.iter().all(|peer| is_starting(self.scope.snapshot, peer))
+                }),
             ports: template
                 .map(|template| host_ports::bound_ports(template.spec))
                 .unwrap_or_default(),
@@ -557,7 +557,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         let same_revision = self.pods_with_next_template(owner, pod)?;
         let started = same_revision
             .iter()
-            .filter(|pod| pod.node().is_some() && !pod.is_creating_containers());
+            .filter(|pod| pod.node().is_some() && !is_starting(self.scope.snapshot, pod));
         let unready = started.clone().find(|pod| !pod.is_ready())?;
         (!started.clone().any(|pod| pod.is_ready())).then(|| NeverReady {
             reason: format!("it has the template of {}, which is not Ready", unready.metadata.name),

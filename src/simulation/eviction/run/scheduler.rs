@@ -4,6 +4,7 @@ use crate::cluster::ids::NodeId;
 use crate::cluster::kinds::Kind;
 use crate::document::gap::{Gap, GapClass};
 use crate::kubernetes::health;
+use crate::kubernetes::patience;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, PreparedPod};
 use crate::simulation::eviction::chooser::Chooser;
 use crate::simulation::eviction::ids::{ControllerId, IdVec, ReplacementId};
@@ -424,7 +425,7 @@ impl<'a> Run<'_, 'a, '_> {
         };
         // The scheduler has tried again every five minutes, so the pod stays Pending.
         let (snapshot, pod) = (self.model.snapshot, self.model.waiting[waiting].pod);
-        if health::has_been_unready_for(snapshot, pod, health::MIN_PATIENCE_SECONDS) {
+        if health::has_been_unready_for(snapshot, pod, patience::MIN_SECONDS) {
             return true;
         }
         let why = match message.is_empty() {
