@@ -10,6 +10,7 @@
 pub(crate) mod charts;
 pub(crate) mod data_directories;
 pub mod drainers;
+pub(crate) mod idle_pods;
 pub(crate) mod models;
 pub(crate) mod operators;
 pub(crate) mod providers;

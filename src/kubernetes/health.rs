@@ -87,14 +87,24 @@ pub(crate) fn reported_fault(node: &Node) -> Option<&Quoted> {
 }
 
 /// Returns the fault of a kubelet that responds, but may not stop pods. While its runtime is down or
-/// unhealthy, it skips all changes to pods (`pkg/kubelet/kubelet.go`, syncLoop). Only a missing pod
-/// network is known to be harmless.
+/// unhealthy, it skips all changes to pods (`pkg/kubelet/kubelet.go`, syncLoop).
 pub(crate) fn fault_that_holds_pods<'n>(snapshot: &Snapshot, node: &'n Node) -> Option<&'n Quoted> {
+    const HARMLESS: [&str; 3] =
+        ["runtime network not ready", "CSINode is not yet initialized", "missing node capacity"];
+
     let message = reported_fault(node)?;
+    // Only the text tells. The errors of the runtime come first (`pkg/kubelet/nodestatus/setters.go`).
     let text = message.unshortened();
-    // The kubelet puts several errors in brackets (`pkg/kubelet/nodestatus/setters.go`).
-    let lacks_only_network = text.contains("runtime network not ready") && !text.starts_with('[');
-    (!lacks_only_network && !is_joining(snapshot, node)).then_some(message)
+    let first = text.trim_prefix('[').trim_prefix("container ");
+    let is_harmless =
+        HARMLESS.iter().any(|error| first.starts_with(error)) && !text.contains("shutting down");
+    (!is_harmless && !is_joining(snapshot, node)).then_some(message)
+}
+
+/// Returns whether a node has been down for longer than a restart of its runtime takes.
+pub(crate) fn has_long_been_down(snapshot: &Snapshot, node: &Node) -> bool {
+    let end = down_since(node).map(|since| since + i64::from(patience::MIN_SECONDS));
+    end.and_then(|end| clock::has_passed(snapshot, None, end)) == Some(true)
 }
 
 /// Returns whether a PDB counts the pod as healthy (`pkg/controller/disruption/disruption.go`,
@@ -210,9 +220,8 @@ pub(crate) fn scheduling_failure(pod: &Pod) -> Option<&Condition> {
 /// Returns whether a pod waits on purpose. Batch schedulers such as Volcano keep their queue as
 /// unschedulable pods. A pod without a condition shows that its scheduler has not seen it.
 pub(crate) fn is_queued(pod: &Pod) -> bool {
-    let is_marked =
-        scheduling::other_scheduler(&pod.spec).is_some() && !pod.status.conditions.is_empty();
-    pod.node().is_none() && (scheduling::is_gated(&pod.spec) || is_marked)
+    let is_marked = || !pod.status.conditions.is_empty() && scheduling::has_batch_scheduler(pod);
+    pod.node().is_none() && (scheduling::is_gated(&pod.spec) || is_marked())
 }
 
 /// The step of its start that a pod with a node has not passed.
@@ -518,10 +527,11 @@ mod tests {
     }
 
     #[test]
-    fn only_a_missing_network_lets_a_faulty_kubelet_stop_pods() {
+    fn only_a_fault_of_the_runtime_keeps_a_kubelet_from_stopping_pods() {
         for (message, holds_pods) in [
             ("container runtime network not ready: NetworkReady=false", false),
             ("[container runtime is down, container runtime network not ready]", true),
+            ("[CSINode is not yet initialized, missing node capacity for resources: pods]", false),
             ("PLEG is not healthy", true),
             ("", false),
         ] {
@@ -685,6 +695,7 @@ mod tests {
             ("", "", 11, true),
             ("schedulerName: volcano", "", 11, true),
             ("schedulerName: volcano", marked, 11, false),
+            ("schedulerName: gke.io/optimize-utilization-scheduler", marked, 11, true),
             ("schedulingGates: [{name: queue}]", "", 11, false),
         ] {
             let mut cluster = snapshot(&format!(

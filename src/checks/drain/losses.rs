@@ -44,6 +44,7 @@ pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
         };
         if !entry.fully_read
             || entry.ready_before == 0
+            || model.is_placeholder(entry)
             || controllers.any(|controller| is_job_or_daemon_set(&controller.owner))
             || !entry.members.iter().any(may_be_removed)
         {

@@ -6,6 +6,7 @@ use crate::catalog::operators;
 use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::phrasing::format_age;
 use crate::document::phrasing::{capitalize_clause, singular_or_plural};
 use crate::kubernetes::node_plugins::PluginOutage;
 use crate::kubernetes::{clock, health};
@@ -35,7 +36,10 @@ fn check_terminating_pods(context: &CheckContext<'_>) -> Vec<Finding> {
             continue;
         };
         let is_held_by_node = candidate.deletion_blockers.iter().any(|blocker| {
-            matches!(blocker, DeletionBlocker::UnreachableNode | DeletionBlocker::FaultyKubelet)
+            matches!(
+                blocker,
+                DeletionBlocker::UnreachableNode | DeletionBlocker::FaultyKubelet { .. }
+            )
         });
         if is_held_by_node {
             on_broken_nodes.entry(candidate.drain_position).or_default().push(pod_name(candidate));
@@ -208,14 +212,17 @@ fn explain_blocker(
                 "let the group finish, or delete Workload {group}, which stops all pods of the group"
             )),
         ),
-        DeletionBlocker::OverdueFinalizer(finalizer) => (
+        DeletionBlocker::OverdueFinalizer(finalizer, Some(seconds)) => (
             Code::FinalizerHoldsPod,
-            match clock::now(context.snapshot) {
-                Some(_) => format!("its finalizer {finalizer} should have been removed by now"),
-                None => format!(
-                    "it has the finalizer {finalizer}, and the files do not say for how long"
-                ),
-            },
+            format!("its finalizer {finalizer} has held it for {}", format_age(*seconds)),
+            Remedy::repair(match operators::finalizer_owner(finalizer) {
+                Some(operator) => format!("repair {}, which removes that finalizer", operator.name),
+                None => format!("repair the controller that removes finalizer {finalizer}"),
+            }),
+        ),
+        DeletionBlocker::OverdueFinalizer(finalizer, None) => (
+            Code::FinalizerHoldsPod,
+            format!("it has the finalizer {finalizer}, and the files do not say for how long"),
             Remedy::new("find out from the logs of its controller why it keeps the finalizer"),
         ),
         DeletionBlocker::Overdue => (
@@ -233,7 +240,7 @@ fn explain_blocker(
         DeletionBlocker::NodePlugin(outage) => {
             (Code::NodePluginDown, outage.to_string(), repair_plugin_remedy(context, outage))
         }
-        DeletionBlocker::UnreachableNode | DeletionBlocker::FaultyKubelet => return None,
+        DeletionBlocker::UnreachableNode | DeletionBlocker::FaultyKubelet { .. } => return None,
     })
 }
 
@@ -257,25 +264,27 @@ fn unresponsive_node_finding(
     pods: &[String],
 ) -> Finding {
     let node = context.trace.model.node_name(position);
-    let fault = context.snapshot.nodes.find("", node).and_then(health::reported_fault);
+    let found = context.snapshot.nodes.find("", node);
+    let fault = found.and_then(health::reported_fault);
+    let may_recover = fault.is_some()
+        && !found.is_some_and(|node| health::has_long_been_down(context.snapshot, node));
     let subject = match pods {
         [pod] => format!("pod {pod}"),
         _ => format!("{} pods", pods.len()),
     };
-    let (severity, certainty, stay, fact, remedy) = match fault {
-        // A kubelet may recover by itself, for example once its runtime has restarted.
+    // A kubelet may recover by itself, for example once its runtime has restarted.
+    let (severity, certainty, stay) = if may_recover {
+        (Severity::AtRisk, Certainty::Possible, "may stay")
+    } else {
+        (Severity::Unsafe, Certainty::Certain, singular_or_plural(pods.len(), "stays", "stay"))
+    };
+    let (fact, remedy) = match fault {
         Some(message) => (
-            Severity::AtRisk,
-            Certainty::Possible,
-            "may stay",
             format!("its kubelet reports \"{}\"", message.clause()),
             Remedy::repair(format!("repair what the kubelet of {node} reports"))
                 .with_command(context.kubectl.read_only_script(["describe", "node", node])),
         ),
         None => (
-            Severity::Unsafe,
-            Certainty::Certain,
-            singular_or_plural(pods.len(), "stays", "stay"),
             "the node's Ready condition is Unknown".to_owned(),
             context.unresponsive_node_remedy(node),
         ),

@@ -208,7 +208,9 @@ fn workload_findings(
     leaders: &[DrainedLeader],
     unavoidable: Unavoidable,
 ) -> Vec<Finding> {
-    if !entry.fully_read || !is_affected(context.trace, entry) || is_model(context.trace, entry) {
+    let trace = context.trace;
+    let is_exempt = is_model(trace, entry) || trace.model.is_placeholder(entry);
+    if !entry.fully_read || !is_affected(trace, entry) || is_exempt {
         return Vec::new();
     }
     let mut controllers = context.trace.model.controllers_of(index);

@@ -94,7 +94,7 @@ fn ready_times(state: &RunState<'_>, id: WorkloadId) -> Vec<Arrival> {
 fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
     let (model, runs) = (context.model, &context.trace.final_states);
     let workload = &model.workloads[id];
-    if !workload.fully_read {
+    if !workload.fully_read || model.is_placeholder(workload) {
         return None;
     }
     let before = workload.ready_before;

@@ -10,9 +10,9 @@ use crate::document::origin::{Fault, Origin};
 use crate::document::phrasing::{describe_nodes, format_age, singular_or_plural};
 use crate::document::risk::Cause;
 use crate::fixes::{lasting, repair, scale};
+use crate::kubernetes::clock;
 use crate::kubernetes::crash_loops;
-use crate::kubernetes::health::{self, PodFault, StartStep};
-use crate::kubernetes::patience;
+use crate::kubernetes::health::{self, Activity, PodFault, StartStep};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::health::WorkloadPods;
 
@@ -94,6 +94,19 @@ impl RootCause {
         Self::new(Fault::NodeDown, object_ref("Node", "", node), predicate, remedy)
     }
 
+    fn crashing_node(facts: &ClusterFacts<'_>, node: &str) -> Self {
+        let found = facts.snapshot.nodes.find("", node);
+        let step = format!("drain {node}, and find out why no pod runs there");
+        let remedy = if found.is_some_and(|node| node.spec.unschedulable) {
+            inspect(facts, step, &["describe", "node", node])
+        } else {
+            Remedy::new(format!("cordon {node}, so that it takes no new pod. Then {step}"))
+                .with_command(facts.kubectl.script(repair::cordon([node])))
+        };
+        let predicate = "has only pods that crash-loop, although they work elsewhere";
+        Self::new(Fault::NodeCondition, object_ref("Node", "", node), predicate, remedy)
+    }
+
     pub(super) fn cordon(state: &WorkloadState<'_, '_>, first: &Node, nodes: &[&Node]) -> Self {
         let names: Vec<String> = nodes.iter().map(|node| node.metadata.name.clone()).collect();
         let (is, names) = (singular_or_plural(names.len(), "is", "are"), describe_nodes(&names));
@@ -166,9 +179,16 @@ impl RootCause {
                 ("has no new pod yet", inspect(facts, text, &args))
             }
         };
-        let is_undated = pod.is_some_and(|pod| {
-            pod.status.phase == "Running" && patience::is_overdue(facts.snapshot, pod).is_none()
-        });
+        let is_undated = match pod {
+            Some(pod) if pod.node().is_some() => {
+                health::activity(facts.snapshot, pod) == Activity::Undated
+            }
+            Some(pod) => !health::is_queued(pod) && clock::now(facts.snapshot).is_none(),
+            None => {
+                clock::now(facts.snapshot).is_none()
+                    && state.pods.iter().any(|pod| pod.metadata.is_terminating())
+            }
+        };
         Self {
             is_stuck: false,
             is_undated,
@@ -181,6 +201,11 @@ impl RootCause {
         let (fault, predicate, step) = match fault {
             PodFault::NodeDown { node } => return Self::node_down(facts, node),
             PodFault::HostPort => return Self::host_port(state, pod),
+            PodFault::Crash { .. }
+                if crash_loops::hit_whole_node(facts.snapshot, &pod.node_name) =>
+            {
+                return Self::crashing_node(facts, &pod.node_name);
+            }
             PodFault::Crash { container } => {
                 let exit = crash_loops::find(facts.snapshot, pod)
                     .and_then(crash_loops::describe_last_exit);

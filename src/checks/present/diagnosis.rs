@@ -128,7 +128,7 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
         match health {
             Health::Stuck(symptom) => self.cause_of(symptom),
             Health::Waiting(Wait::ScaledToZero) => Some(RootCause::scaled_to_zero(self)),
-            Health::Healthy | Health::Waiting(Wait::Deleted) => None,
+            Health::Healthy | Health::Waiting(Wait::Deleted | Wait::Idle) => None,
             // The extra pod of a rollout is no loss.
             _ if self.is_complete() => None,
             Health::Starting(_) if let Some(cause) = missing::held_by_quota(self) => Some(cause),
@@ -159,6 +159,12 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
                     return None;
                 }
                 outdated::adjust(self, pod, cause)
+            }
+            Symptom::Gated(kueue) => {
+                let key = workloads::workload_key(self.snapshot, kueue)?;
+                let cause = Self::find(self.facts, &key).own_cause()?;
+                let evidence = Some(format!("{} has to lift its scheduling gate", key.name));
+                RootCause { evidence, is_in_template: false, ..cause }
             }
             Symptom::Rejected(pod) => missing::rejected(self, pod),
             Symptom::NotCreated(error) => missing::not_created(self, error),

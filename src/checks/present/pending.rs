@@ -11,7 +11,9 @@ use crate::cluster::objects::{
 use crate::document::origin::Fault;
 use crate::document::phrasing::abbreviated_sentence_list;
 use crate::fixes::{lasting, recommended};
-use crate::kubernetes::accelerators::is_accelerator;
+use crate::kubernetes::accelerators::{self, is_accelerator};
+use crate::kubernetes::health::Activity;
+use crate::kubernetes::patience;
 use crate::kubernetes::scheduling::{
     self, Constraint, Decision, IncomingPod, NodeConstraints, Obstacle, Rejection,
 };
@@ -57,6 +59,16 @@ pub(super) fn cause(state: &WorkloadState<'_, '_>, pod: &Pod, is_overdue: bool) 
         return RootCause { is_stuck: cause.is_stuck && (is_overdue || !may_get_node), ..cause };
     }
 
+    if let Some(node) = node_without_driver(state, pod) {
+        let name = &node.metadata.name;
+        let predicate =
+            format!("has a Pending pod, because the new node {name} offers no accelerator yet");
+        let remedy =
+            describe_pod(state.facts, format!("wait until the driver of {name} runs"), pod);
+        let cause = RootCause::in_workload(state, Fault::Starting, predicate, remedy);
+        return RootCause { is_stuck: false, ..cause };
+    }
+
     if let Some(fix) = recommended::lowering_fix(state.facts.fixes(), &state.key) {
         let predicate = "has more replicas than nodes that can run them";
         let cause = RootCause::in_workload(state, Fault::Unschedulable, predicate, fix);
@@ -70,6 +82,24 @@ pub(super) fn cause(state: &WorkloadState<'_, '_>, pod: &Pod, is_overdue: bool) 
     let remedy = describe_pod(state.facts, reason.step, pod);
     let cause = RootCause::in_workload(state, Fault::Unschedulable, predicate, remedy);
     RootCause { is_stuck: is_overdue, is_in_template, ..cause }
+}
+
+/// Returns a new node that suits a pod with an accelerator, and whose daemons for those still start.
+fn node_without_driver<'a>(state: &WorkloadState<'_, 'a>, pod: &Pod) -> Option<&'a Node> {
+    if !accelerators::is_requested_by(&pod.spec) {
+        return None;
+    }
+    let (snapshot, constraints) = (state.snapshot, NodeConstraints::from_spec(&pod.spec));
+    let mut daemons = snapshot.pods.cached_pods(|pod: &Pod| !health::has_worked(pod));
+    daemons.find_map(|daemon| {
+        let node = snapshot.nodes.find("", daemon.node()?)?;
+        let mut offered = node.status.allocatable.iter();
+        let is_coming = patience::awaits_driver(snapshot, daemon)
+            && health::activity(snapshot, daemon) == Activity::Starts
+            && !offered.any(|(name, count)| is_accelerator(name) && count.0 != "0")
+            && scheduling::could_ever_run(snapshot, node, &constraints) == Decision::Fits;
+        is_coming.then_some(node)
+    })
 }
 
 fn cause_in_closed_nodes(state: &WorkloadState<'_, '_>, pod: &Pod) -> Option<RootCause> {

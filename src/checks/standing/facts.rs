@@ -5,6 +5,7 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::rc::Rc;
 
+use crate::catalog::idle_pods;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, Deployment, Lease, Node, Pod, PodSpec, StringMap};
 use crate::cluster::snapshot::{NotRead, Snapshot};
@@ -490,7 +491,7 @@ fn component_facts<'a>(
     }
 }
 
-/// Returns the workloads other than GPUStack components, DaemonSets and Jobs.
+/// Returns the workloads other than GPUStack components, DaemonSets, Jobs and placeholders.
 fn other_workloads<'a>(
     snapshot: &'a Snapshot,
     taken: &BTreeSet<WorkloadKey>,
@@ -530,6 +531,9 @@ fn other_workloads<'a>(
             .and_then(|pod| workloads::resolve_owner(snapshot, pod).workload_desired_replicas());
         known.insert(key.clone(), non_deployment_facts(snapshot, key, pods, None, desired));
     }
+    known.retain(|_, workload| {
+        !workload.pods.first().is_some_and(|pod| idle_pods::is_placeholder(pod))
+    });
     known.into_values().collect()
 }
 

@@ -3,7 +3,15 @@
 //! `schedulerName`, and gang scheduling
 //! (`pkg/scheduler/framework/plugins/gangscheduling/gangscheduling.go`).
 
-use crate::cluster::objects::PodSpec;
+use crate::cluster::objects::{Pod, PodSpec};
+
+/// Parts of the names of Volcano, YuniKorn, KAI, Run:ai, Koordinator and scheduler-plugins.
+const BATCH_SCHEDULERS: [&str; 6] =
+    ["volcano", "yunikorn", "kai-scheduler", "runai", "koord", "scheduler-plugins"];
+
+/// The labels with which a pod joins a group of the coscheduling plugin.
+const POD_GROUP_LABELS: [&str; 2] =
+    ["scheduling.x-k8s.io/pod-group", "pod-group.scheduling.sigs.k8s.io/name"];
 
 /// Returns whether the pod has scheduling gates.
 pub fn is_gated(spec: &PodSpec) -> bool {
@@ -19,4 +27,12 @@ pub fn other_scheduler(spec: &PodSpec) -> Option<&str> {
 /// no version check is needed.
 pub fn is_gang_scheduled(spec: &PodSpec) -> bool {
     spec.scheduling_group.is_some() || spec.workload_ref.is_some()
+}
+
+/// Returns whether the pod's scheduler keeps a queue. GKE and HAMi also rename that of ordinary pods.
+pub fn has_batch_scheduler(pod: &Pod) -> bool {
+    let Some(scheduler) = other_scheduler(&pod.spec) else { return false };
+    BATCH_SCHEDULERS.iter().any(|name| scheduler.contains(name))
+        || is_gang_scheduled(&pod.spec)
+        || POD_GROUP_LABELS.iter().any(|label| pod.metadata.labels.contains_key(*label))
 }

@@ -68,7 +68,7 @@ use self::topology_spread::TopologySpread;
 use self::volumes::PodVolumes;
 pub(crate) use constraint::Constraint;
 
-pub use self::gates::{is_gang_scheduled, is_gated, other_scheduler};
+pub use self::gates::{has_batch_scheduler, is_gang_scheduled, is_gated, other_scheduler};
 pub use self::inter_pod_affinity::{has_required_affinity, satisfies_affinity_of};
 pub use self::node_constraints::NodeConstraints;
 pub use self::node_set::NodeSet;

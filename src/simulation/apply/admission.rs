@@ -4,6 +4,7 @@
 use crate::catalog::operators;
 use crate::cluster::objects::{Meta, Pod};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::phrasing::format_age;
 use crate::gpustack::tenants::{self, FinalizerRelease, KUEUE_FINALIZER};
 use crate::kubernetes::admission::{self, AdmissionRequest, Operation};
 use crate::kubernetes::api_extensions::{self, Extension, ExtensionBackends, ExtensionKind};
@@ -123,6 +124,8 @@ pub(crate) fn termination_blocker(snapshot: &Snapshot, pod: &Pod) -> Option<Term
         || health::overdue_finalizer(snapshot, pod).is_some()
         || tenants::classify_tenant(pod)
             .is_some_and(|tenant| matches!(tenant.release, FinalizerRelease::WorkerAndKueue(_)));
+    let overdue =
+        health::overdue_finalizer(snapshot, pod).and(health::seconds_unready(snapshot, pod));
     meta.finalizers.iter().find_map(|name| {
         let why = match name.as_str() {
             KUEUE_FINALIZER if tenants::is_kueue_down(snapshot) => {
@@ -132,6 +135,9 @@ pub(crate) fn termination_blocker(snapshot: &Snapshot, pod: &Pod) -> Option<Term
                 let update =
                     AdmissionRequest::for_pod(Operation::Update, "", &meta.namespace, &meta.labels);
                 check_request(snapshot, Stage::Deletion, &update).err()
+            }
+            _ if let Some(seconds) = overdue => {
+                Some(format!("its finalizer {name} has held it for {}", format_age(seconds)))
             }
             _ => return Some(TerminationBlocker::UnknownFinalizer(name.clone())),
         };

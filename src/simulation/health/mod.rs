@@ -11,10 +11,11 @@ mod progress;
 
 pub(crate) use new_pods::{is_starting, will_start};
 
-use crate::catalog::operators;
 use crate::catalog::replicas::LeaderOnly;
+use crate::catalog::{idle_pods, operators};
 use crate::cluster::objects::{Deployment, DeploymentCondition, Pod, StatefulSet, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
+use crate::gpustack::tenants;
 use crate::kubernetes::health::{self, PodFault};
 use crate::kubernetes::pod_admission::last_attempt;
 use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
@@ -50,6 +51,8 @@ pub(crate) enum Progress<'a> {
 pub(crate) enum Wait<'a> {
     ScaledToZero,
     Deleted,
+    /// Its pods are placeholders, known standbys or paused.
+    Idle,
     Queue(&'a Pod),
     /// Only the leader can be Ready, and it is.
     Standby(&'a Pod),
@@ -61,6 +64,8 @@ pub(crate) enum Symptom<'a> {
     Pod(&'a Pod, PodFault<'a>),
     /// A kubelet has refused to run this pod.
     Rejected(&'a Pod),
+    /// Its pod has a gate that Kueue has to lift, and this pod of Kueue is stuck.
+    Gated(&'a Pod),
     /// Pods are missing. Only a ReplicaSet records the error.
     NotCreated(Option<&'a Quoted>),
     /// The `Progressing` condition of a Deployment that reports a failure.
@@ -81,6 +86,10 @@ pub(crate) struct WorkloadPods<'a> {
 
 fn count<T>(items: impl Iterator<Item = T>) -> i64 {
     items.map(|_| 1).sum()
+}
+
+fn waits_in_queue(pod: &Pod) -> bool {
+    health::is_queued(pod) || idle_pods::waits_for_its_turn(pod)
 }
 
 impl<'a> WorkloadPods<'a> {
@@ -123,6 +132,10 @@ impl<'a> WorkloadPods<'a> {
             return Health::Waiting(Wait::Deleted);
         }
 
+        if self.pods.first().is_some_and(|pod| idle_pods::is_placeholder(pod)) {
+            return Health::Waiting(Wait::Idle);
+        }
+
         let fault = self.worst_fault();
         if let Some((pod, fault)) = fault
             && !self.awaits_node(pod, fault)
@@ -134,8 +147,14 @@ impl<'a> WorkloadPods<'a> {
             return Health::Stuck(symptom);
         }
 
-        if let Some(pod) = unready.iter().find(|pod| health::is_queued(pod)) {
-            return Health::Waiting(Wait::Queue(pod));
+        if let Some(pod) = unready.iter().find(|pod| waits_in_queue(pod)) {
+            return match self.stuck_gatekeeper(pod) {
+                Some(kueue) => Health::Stuck(Symptom::Gated(kueue)),
+                None => Health::Waiting(Wait::Queue(pod)),
+            };
+        }
+        if !unready.is_empty() && unready.iter().all(|pod| self.is_idle(pod)) {
+            return Health::Waiting(Wait::Idle);
         }
         match (fault, unready.first()) {
             (Some((pod, _)), _) => Health::Starting(Progress::AwaitsNode(pod)),
@@ -188,6 +207,29 @@ impl<'a> WorkloadPods<'a> {
         if self.ready == 0 { None } else { LeaderOnly::of(self.snapshot, &self.key) }
     }
 
+    /// Returns whether a pod is not Ready on purpose.
+    fn is_idle(&self, pod: &Pod) -> bool {
+        idle_pods::is_paused(pod) || self.ready > 0 && idle_pods::is_standby(pod)
+    }
+
+    /// Returns a stuck pod of Kueue, if no other one can lift the gate of this pod.
+    fn stuck_gatekeeper(&self, pod: &Pod) -> Option<&'a Pod> {
+        let mut gates = pod.spec.scheduling_gates.iter();
+        if !gates.any(|gate| gate.name.starts_with("kueue.x-k8s.io/")) {
+            return None;
+        }
+        let snapshot = self.snapshot;
+        let kueue = || {
+            let pods =
+                snapshot.pods.cached_pods(|pod: &Pod| tenants::is_kueue(&pod.metadata.labels));
+            pods.filter(|pod| !pod.is_finished() && !pod.metadata.is_terminating())
+        };
+        // The search for the cause must end with Kueue, even if its own pods are gated.
+        let is_stuck =
+            kueue().all(|pod| !health::is_queued(pod) && health::fault(snapshot, pod).is_some());
+        kueue().next().filter(|_| is_stuck)
+    }
+
     fn is_deleted(&self) -> bool {
         let metadata = operators::workload_metadata(self.snapshot, &self.key);
         metadata.is_some_and(|metadata| metadata.is_terminating())
@@ -206,10 +248,10 @@ impl<'a> WorkloadPods<'a> {
             return None;
         }
         let has_standbys = self.ready_leader().is_some();
-        let pods = self.pods.iter().copied().filter(|pod| !health::is_queued(pod));
+        let pods = self.pods.iter().copied().filter(|pod| !waits_in_queue(pod));
         let faults = pods.filter_map(|pod| Some((pod, health::fault(self.snapshot, pod)?)));
-        let counted = faults.filter(|(_, fault)| match fault {
-            PodFault::Unready => !has_standbys,
+        let counted = faults.filter(|(pod, fault)| match fault {
+            PodFault::Unready => !has_standbys && !self.is_idle(pod),
             // A workload with all its Ready pods has replaced these.
             PodFault::NodeDown { .. } | PodFault::Terminating => !self.is_complete(),
             _ => true,
@@ -263,7 +305,13 @@ impl<'a> WorkloadPods<'a> {
             .pods
             .iter()
             .filter(|pod| pod.status.phase != "Pending" || pod.status.start_time.get().is_some());
+        let is_recent = |pod: &Pod| {
+            let end = pod.status.start_time.get()?.as_second() + i64::from(patience::MIN_SECONDS);
+            clock::has_passed(self.snapshot, None, end).map(|has_passed| !has_passed)
+        };
         let Some(last_accepted) = accepted.map(|pod| pod.status.start_time).max() else {
+            // Failed pods stay for weeks (`pkg/controller/podgc`), and say nothing about a later one.
+            rejected.retain(|pod| self.pods.is_empty() || is_recent(pod) != Some(false));
             return rejected.into_iter().max_by_key(|pod| pod.status.start_time);
         };
 
@@ -272,11 +320,8 @@ impl<'a> WorkloadPods<'a> {
             rejected.retain(|pod| self.pods.iter().all(|other| other.node() != pod.node()));
             return rejected.pop().filter(|_| self.count_missing() > 0);
         }
-        let recent = clock::now(self.snapshot)?.as_second() - i64::from(patience::MIN_SECONDS);
-        rejected.retain(|pod| {
-            let start = pod.status.start_time;
-            start > last_accepted && start.get().is_some_and(|time| time.as_second() > recent)
-        });
+        rejected
+            .retain(|pod| pod.status.start_time > last_accepted && is_recent(pod) == Some(true));
         if rejected.len() < MIN_REJECTIONS {
             return None;
         }

@@ -14,8 +14,8 @@ use crate::kubernetes::{clock, crash_loops, patience, workloads};
 
 use super::{Health, Progress, Symptom, WorkloadPods, daemon_sets};
 
-/// The restarts whose back-offs add up to ten minutes. Each crash resets the time of a pod without a probe.
-const RESTARTS_IN_TEN_MINUTES: i64 = 6;
+/// The time after which failed pulls are no accident. The kubelet has then tried three times.
+const FAILED_PULL_SECONDS: u32 = 60;
 
 /// Pods that start within this time were created together, so neither is evidence against the other.
 const SAME_BATCH_SECONDS: i64 = 60;
@@ -140,6 +140,7 @@ impl WorkloadPods<'_> {
             health::is_down(node)
                 || health::pressure(node).is_some()
                 || health::lacks_network(snapshot, node)
+                || crash_loops::hit_whole_node(snapshot, &node.metadata.name)
         });
         if pod.metadata.is_terminating() || health::is_queued(pod) || is_node_impaired {
             return None;
@@ -148,8 +149,11 @@ impl WorkloadPods<'_> {
         let fault = health::fault(snapshot, pod)?;
         let has_lasted = health::has_been_unready_for(snapshot, pod, patience::MIN_SECONDS);
         let counts = match fault {
-            PodFault::Image { .. } | PodFault::Config { .. } => has_lasted,
-            PodFault::Crash { .. } => has_lasted || has_crashed_for_long(snapshot, pod),
+            PodFault::Image { .. } => {
+                health::has_been_unready_for(snapshot, pod, FAILED_PULL_SECONDS)
+            }
+            PodFault::Config { .. } => has_lasted,
+            PodFault::Crash { .. } => has_lasted || has_crashed_often(snapshot, pod),
             PodFault::Unready => self.ready_leader().is_none(),
             PodFault::Unschedulable => {
                 let is_unseen = health::scheduling_failure(pod).is_none();
@@ -180,14 +184,21 @@ fn is_steady(snapshot: &Snapshot, pod: &Pod) -> bool {
 }
 
 fn is_younger(peer: &Pod, pod: &Pod) -> bool {
-    let created = pod.status.start_time.max(pod.metadata.creation_timestamp);
-    let times = peer.status.start_time.get().zip(created.get());
-    times.is_some_and(|(own, other)| own.as_second() > other.as_second() + SAME_BATCH_SECONDS)
+    let times = created_at(peer).zip(created_at(pod));
+    times.is_some_and(|(own, other)| own > other + SAME_BATCH_SECONDS)
 }
 
-fn has_crashed_for_long(snapshot: &Snapshot, pod: &Pod) -> bool {
+/// Prefers the times of the control plane, because the clocks of two kubelets may differ.
+fn created_at(pod: &Pod) -> Option<i64> {
+    let scheduled = pod.status.times.scheduled.map(|second| second.get().into());
+    let written = pod.metadata.creation_timestamp.get().or(pod.status.start_time.get());
+    scheduled.or(written.map(|time| time.as_second()))
+}
+
+/// Each crash resets the time of a pod without a probe, so its restarts count.
+fn has_crashed_often(snapshot: &Snapshot, pod: &Pod) -> bool {
     crash_loops::find(snapshot, pod)
-        .is_some_and(|status| status.restart_count >= RESTARTS_IN_TEN_MINUTES)
+        .is_some_and(|status| status.restart_count >= ContainerStatus::MIN_LOOP_RESTARTS)
 }
 
 /// Names a stuck pod and its fault, as a clause about a new pod.

@@ -85,6 +85,7 @@ pub(crate) enum Stall {
     FaultyKubelet {
         pod: String,
         node: String,
+        is_lasting: bool,
     },
     /// A CSI or DRA plugin that is down keeps an old pod Terminating.
     NodePlugin {
@@ -170,8 +171,9 @@ impl fmt::Display for Stall {
             Self::Finalizer { pod, finalizer, why: None } => {
                 write!(out, "{pod} stays Terminating unless its finalizer {finalizer} is removed")
             }
-            Self::FaultyKubelet { pod, node } => {
-                write!(out, "{pod} may stay Terminating, as {node} is NotReady")
+            Self::FaultyKubelet { pod, node, is_lasting } => {
+                let stays = if *is_lasting { "stays" } else { "may stay" };
+                write!(out, "{pod} {stays} Terminating, as {node} is NotReady")
             }
             Self::NodePlugin { pod, outage } => {
                 write!(out, "{pod} stays Terminating while {outage}")
@@ -265,7 +267,7 @@ impl GroupRun<'_> {
     pub(super) fn termination_stall(&self, index: usize) -> Option<Stall> {
         let model = &self.model.pods[index];
         let (blocker, is_worst) = (model.termination_blocker.clone()?, self.luck == Luck::Worst);
-        let pod = model.pod.metadata.name.clone();
+        let (pod, snapshot) = (model.pod.metadata.name.clone(), self.model.snapshot());
         match blocker {
             TerminationBlocker::StuckFinalizer(finalizer, why) => {
                 Some(Stall::Finalizer { pod, finalizer, why: Some(why) })
@@ -278,7 +280,9 @@ impl GroupRun<'_> {
             }
             TerminationBlocker::FaultyKubelet => {
                 let node = model.pod.node_name.to_string();
-                is_worst.then_some(Stall::FaultyKubelet { pod, node })
+                let found = snapshot.nodes.find("", &node);
+                let is_lasting = found.is_some_and(|it| health::has_long_been_down(snapshot, it));
+                (is_worst || is_lasting).then_some(Stall::FaultyKubelet { pod, node, is_lasting })
             }
             TerminationBlocker::Overdue => Some(Stall::Terminating(pod)),
             TerminationBlocker::DeadNode => None,

@@ -35,12 +35,15 @@ pub enum DeletionBlocker {
     UnknownFinalizer(String),
     /// Kueue's finalizer on a member of the pod group with this name.
     PodGroup(String),
-    /// A finalizer that its controller should have removed minutes ago.
-    OverdueFinalizer(String),
+    /// A finalizer that its controller should have removed, if the files show for how many seconds.
+    OverdueFinalizer(String, Option<i64>),
     /// An unreachable kubelet on the pod's node.
     UnreachableNode,
     /// A kubelet that reports a fault, and may stop no pod until that ends.
-    FaultyKubelet,
+    FaultyKubelet {
+        /// Whether the fault has lasted for so long that it does not end by itself.
+        is_lasting: bool,
+    },
     /// A CSI or DRA plugin that is down on the pod's node.
     NodePlugin(PluginOutage),
     /// An unknown cause: the pod was already Terminating for longer than its grace period.
@@ -51,11 +54,9 @@ impl DeletionBlocker {
     /// Returns whether it is unknown if the blocker ever clears. Both cases are then simulated.
     pub(crate) fn is_uncertain(&self) -> bool {
         match self {
-            Self::UnknownFinalizer(_)
-            | Self::PodGroup(_)
-            | Self::OverdueFinalizer(_)
-            | Self::FaultyKubelet
-            | Self::Overdue => true,
+            Self::UnknownFinalizer(_) | Self::PodGroup(_) | Self::Overdue => true,
+            Self::OverdueFinalizer(_, seconds) => seconds.is_none(),
+            Self::FaultyKubelet { is_lasting } => !is_lasting,
             Self::NodePlugin(outage) => outage.may_end(),
             Self::JobTracking
             | Self::Kueue { .. }
@@ -134,7 +135,8 @@ impl DeletionBlockerPass {
             } else if !node.is_reachable() {
                 deletion_blockers.push(DeletionBlocker::UnreachableNode);
             } else if health::fault_that_holds_pods(scope.snapshot, node).is_some() {
-                deletion_blockers.push(DeletionBlocker::FaultyKubelet);
+                let is_lasting = health::has_long_been_down(scope.snapshot, node);
+                deletion_blockers.push(DeletionBlocker::FaultyKubelet { is_lasting });
             }
         }
         if node.is_reachable() && !out_of_service && !at_once {
@@ -155,7 +157,12 @@ impl DeletionBlockerPass {
         deletion_blockers.extend(group.map(|name| DeletionBlocker::PodGroup(name.to_owned())));
         // Added last, because any other blocker is a more specific explanation.
         if let Some(finalizer) = health::overdue_finalizer(scope.snapshot, pod) {
-            deletion_blockers.push(DeletionBlocker::OverdueFinalizer(finalizer.to_owned()));
+            let seconds = health::seconds_unready(scope.snapshot, pod);
+            if seconds.is_some() {
+                deletion_blockers.retain(|it| !matches!(it, DeletionBlocker::UnknownFinalizer(_)));
+            }
+            deletion_blockers
+                .push(DeletionBlocker::OverdueFinalizer(finalizer.to_owned(), seconds));
         }
         if scope.is_overdue(pod) && pod.metadata.finalizers.is_empty() && node.is_reachable() {
             deletion_blockers.push(DeletionBlocker::Overdue);

@@ -33,6 +33,7 @@ use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::sync::Arc;
 
+use crate::catalog::idle_pods;
 use crate::catalog::models::ModelPods;
 use crate::catalog::models::ray;
 use crate::catalog::replicas;
@@ -524,6 +525,12 @@ impl<'a> Model<'a> {
         replicas::startup_of(self.snapshot, model, lost.chain(workload.staying.iter().copied()))
     }
 
+    /// Returns whether the pods of a workload only reserve room, so that their loss is no harm.
+    pub(crate) fn is_placeholder(&self, workload: &Workload<'_>) -> bool {
+        let pod = workload.members.first().map(|id| self.candidates[*id].pod);
+        pod.is_some_and(idle_pods::is_placeholder)
+    }
+
     /// Returns the workload that a controller belongs to.
     pub(crate) fn workload_of(&self, controller: ControllerId) -> &Workload<'a> {
         &self.workloads[self.controllers[controller].workload]
@@ -595,9 +602,9 @@ impl<'a> Model<'a> {
             | DeletionBlocker::OrphanedFinalizer(_)
             | DeletionBlocker::UnknownFinalizer(_)
             | DeletionBlocker::PodGroup(_)
-            | DeletionBlocker::OverdueFinalizer(_)
+            | DeletionBlocker::OverdueFinalizer(..)
             | DeletionBlocker::UnreachableNode
-            | DeletionBlocker::FaultyKubelet
+            | DeletionBlocker::FaultyKubelet { .. }
             | DeletionBlocker::NodePlugin(_)
             | DeletionBlocker::Overdue => false,
         })

@@ -23,13 +23,13 @@ impl<'a> RunState<'a> {
             | DeletionBlocker::Kueue { .. }
             | DeletionBlocker::OrphanedFinalizer(_)
             | DeletionBlocker::PodGroup(_)
-            | DeletionBlocker::OverdueFinalizer(_)
+            | DeletionBlocker::OverdueFinalizer(..)
             | DeletionBlocker::UnknownFinalizer(_) => true,
             DeletionBlocker::NodePlugin(outage) if !outage.holds_room() => true,
             DeletionBlocker::Deletion
             | DeletionBlocker::NodePlugin(_)
             | DeletionBlocker::Overdue
-            | DeletionBlocker::FaultyKubelet
+            | DeletionBlocker::FaultyKubelet { .. }
             | DeletionBlocker::UnreachableNode => self.blocker_clears(model, candidate, blocker),
         })
     }

@@ -96,10 +96,10 @@ impl<'a> RunState<'a> {
             }
             DeletionBlocker::UnknownFinalizer(_)
             | DeletionBlocker::PodGroup(_)
-            | DeletionBlocker::OverdueFinalizer(_)
-            | DeletionBlocker::FaultyKubelet
-            | DeletionBlocker::Overdue => self.third_parties_cooperate,
-            DeletionBlocker::NodePlugin(outage) => outage.may_end() && self.third_parties_cooperate,
+            | DeletionBlocker::OverdueFinalizer(..)
+            | DeletionBlocker::FaultyKubelet { .. }
+            | DeletionBlocker::NodePlugin(_)
+            | DeletionBlocker::Overdue => blocker.is_uncertain() && self.third_parties_cooperate,
             DeletionBlocker::OrphanedFinalizer(_) | DeletionBlocker::UnreachableNode => false,
         }
     }
