@@ -22,6 +22,7 @@ use crate::commands::common::failure::Failure;
 use crate::commands::common::flags::{DowntimeFlags, OutputFlags, parse_accept};
 use crate::commands::common::output::print;
 use crate::commands::common::rbac;
+use crate::commands::execution::agreement::check_patience;
 use crate::commands::execution::agreement::{Agreement, check_data_is_accepted};
 use crate::commands::execution::checks::{CurrentPreflight, Question};
 use crate::commands::execution::child::require_kubectl;
@@ -231,6 +232,9 @@ fn decide(
     let document = &current.document;
     print_leftovers(current);
     let objection = print_summary(document);
+    if let Err(stop) = check_patience(current, args.stuck_after) {
+        return Ok(Err(stop));
+    }
     let may_avoid_outage = !args.yes && document.findings.verdict() == Verdict::AtRisk;
     let is_required = args.prepare || objection.is_some();
     let wants_plan = args.prepare || (is_required || may_avoid_outage) && can_prompt();

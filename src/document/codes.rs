@@ -51,6 +51,8 @@ codes! {
     HostPortCollision "host-port-collision": "A replacement starts on a node where its host port \
         is in use, and crash-loops.";
     PdbBlocksDrain "pdb-blocks-drain": "A PDB rejects an eviction until you fix it.";
+    PdbDelaysDrain "pdb-delays-drain": "A PDB rejects an eviction until a pod has started, or has \
+        been replaced.";
     PdbOverlap "pdb-overlap": "Two PDBs select one pod, so its eviction always fails.";
     PdbStale "pdb-stale": "The status of a PDB is older than its spec, so evictions are rejected \
         until it is computed.";
@@ -123,6 +125,8 @@ codes! {
         replicas.";
     WorkloadDown "workload-down": "A workload has no Ready pod now, and is stuck.";
     PodRestarts "pod-restarts": "A pod keeps restarting, although it is Ready now.";
+    ReplicaMayBeLoading "replica-may-be-loading": "The remaining replicas of a model are Ready, but \
+        may not have loaded it yet.";
     WebhookDown "webhook-down": "An admission or conversion webhook does not answer now.";
     ApiServiceDown "apiservice-down": "An aggregated API does not answer now.";
     NodeNotReady "node-not-ready": "A node is NotReady now.";

@@ -63,7 +63,7 @@ pub struct Header {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub broken_now: Vec<String>,
     /// For a prediction: the workloads, as `namespace/name`, that wait for a starting pod on its
-    /// nodes. The verdict does not count the loss of that pod. Absent if there are none.
+    /// nodes. Absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub still_starting: Vec<String>,
     /// The result if the missing information changes nothing; only for an `unknown` verdict.

@@ -43,6 +43,10 @@ pub struct DrainResult {
     /// The finding that `why` describes, if any.
     #[serde(skip)]
     pub cause: Option<FindingKey>,
+    /// The seconds for which the drain is expected to wait for a starting pod, or for the replacements
+    /// of an unreachable node's pods. It is 0 if no pod shows that time, and absent without such a wait.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub wait_seconds: Option<u32>,
     /// The outcome for each node, in drain order.
     pub per_node: Vec<NodeResult>,
 }

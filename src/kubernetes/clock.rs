@@ -5,6 +5,8 @@
 //! (`pkg/controller/nodelifecycle/node_lifecycle_controller.go`, tryUpdateNodeHealth, and client-go's
 //! `tools/leaderelection/leaderelection.go`).
 
+use std::ops::RangeInclusive;
+
 use jiff::{SignedDuration, Timestamp};
 
 use crate::cluster::objects::{Lease, Node, Pod};
@@ -23,6 +25,10 @@ const TOLERANCE_SECONDS: i64 = 2 * HEARTBEAT_SECONDS;
 
 /// The number of heartbeats from which the others outvote the newest one.
 const MIN_HEARTBEATS: usize = 3;
+
+/// The gaps at which a Ready node may have died. The node controller marks it within a minute, so
+/// a larger gap is a wrong clock.
+const MISSED_SECONDS: RangeInclusive<u32> = 30..=60;
 
 /// A Ready node whose heartbeat is far from the time of the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -111,6 +117,15 @@ pub(crate) fn skew_of<'a>(snapshot: &Snapshot, node: &'a str) -> Option<Skew<'a>
     let seconds = snapshot.leases.cached_summary(Heartbeats::new).skew(snapshot, heartbeat)?;
     // Without its Node, an old heartbeat may be that of a node that has long been down.
     is_ready(snapshot, node).unwrap_or(seconds > 0).then_some(Skew { node, seconds })
+}
+
+/// Returns by how much the heartbeat of a Ready node is older than most others, if it may have died.
+pub(crate) fn missed_seconds(snapshot: &Snapshot, node: &str) -> Option<u32> {
+    let heartbeat = snapshot.leases.find(NODE_LEASE_NAMESPACE, node)?.spec.renew_time.get()?;
+    let heartbeats = snapshot.leases.cached_summary(Heartbeats::new);
+    let (median, _) = heartbeats.by_time.get(heartbeats.by_time.len().saturating_sub(1) / 2)?;
+    let seconds = u32::try_from(seconds_between(heartbeat, *median)).ok()?;
+    (MISSED_SECONDS.contains(&seconds) && is_ready(snapshot, node) == Some(true)).then_some(seconds)
 }
 
 /// Returns whether all heartbeats agree, which is much quicker than asking for each node.
@@ -228,6 +243,13 @@ mod tests {
         assert_eq!(skews(&cluster), expected);
         assert_eq!(has_passed(&cluster, Some("n3"), 60), Some(false));
         assert_eq!(has_passed(&cluster, Some("n1"), 60), Some(true));
+    }
+
+    #[test]
+    fn a_node_may_have_died_only_until_the_node_controller_would_notice() {
+        let cluster = cluster(&[400, 200, 200, 200, 175, 162, 20], Some(199));
+        let missed = ["n0", "n4", "n5", "n6"].map(|node| missed_seconds(&cluster, node));
+        assert_eq!(missed, [None, None, Some(38), None]);
     }
 
     #[test]

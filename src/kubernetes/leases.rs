@@ -533,14 +533,15 @@ fn skew_of_holder<'a>(snapshot: &'a Snapshot, lease: &Lease) -> Option<Skew<'a>>
 }
 
 /// Returns the node of a holder that has stopped, unless only the clock of that node is behind.
-/// Without a controller manager, such a node stays Ready in both cases.
+/// For a minute, or without a controller manager, such a node stays Ready in both cases.
 pub(crate) fn may_have_frozen<'a>(snapshot: &'a Snapshot, lease: &Lease) -> Option<Skew<'a>> {
     let skew = skew_of_holder(snapshot, lease)?;
     let age = clock::now(snapshot)?.duration_since(lease.spec.renew_time.get()?).as_secs();
     let is_in_doubt = skew.seconds < 0
         && age > lease.spec.lease_duration_seconds
         && age_seconds(snapshot, lease)? <= lease.spec.lease_duration_seconds
-        && !clock::has_controller_manager(snapshot);
+        && (!clock::has_controller_manager(snapshot)
+            || clock::missed_seconds(snapshot, skew.node).is_some());
     is_in_doubt.then_some(skew)
 }
 

@@ -119,6 +119,25 @@ impl Timers {
             None => Some(self.default_toleration),
         }
     }
+
+    /// Returns the seconds until the toleration of a pod on an unreachable node ends. Returns `None`
+    /// if nothing dates that, or if the pod should long have been deleted.
+    pub(crate) fn seconds_until_deletion(
+        &self,
+        placement: &Placement<'_>,
+        pod: &Pod,
+    ) -> Option<u32> {
+        /// The time that the controller, and a slow capture, may add.
+        const LATE_SECONDS: i64 = 60;
+
+        let (snapshot, evicting) = (placement.snapshot(), &UNREACHABLE_TAINTS[1]);
+        let mut taints = snapshot.nodes.find("", pod.node()?)?.spec.taints.iter();
+        let taint = taints.find(|it| it.key == evicting.key && it.effect == evicting.effect)?;
+        let end = taint.time_added.get()?.as_second()
+            + i64::from(self.toleration_seconds(placement, pod)?);
+        let left = end - super::clock::now(snapshot)?.as_second();
+        u32::try_from(left.max(0)).ok().filter(|_| left > -LATE_SECONDS)
+    }
 }
 
 /// Returns the static pods of a control plane component, by the label of kubeadm and RKE2.

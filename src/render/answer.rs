@@ -5,9 +5,7 @@
 use crate::document::accepted::accepted_findings;
 use crate::document::finding::{Finding, NotAssessed, Severity, Verdict};
 use crate::document::header::Header;
-use crate::document::phrasing::{
-    MAX_LISTED_NAMES, abbreviated_sentence_list, pluralize, singular_or_plural,
-};
+use crate::document::phrasing::{pluralize, singular_or_plural};
 use crate::document::risk::Risk;
 
 use super::options::{Gate, PageOptions};
@@ -83,7 +81,6 @@ impl<'a> Answer<'a> {
             .collect();
         lines.extend(self.why_downtime_is_not_covered());
         lines.extend(self.describe_outages());
-        lines.extend(self.describe_starting_workloads());
         lines.iter().map(|line| sentence(line)).collect()
     }
 
@@ -150,19 +147,5 @@ impl<'a> Answer<'a> {
             ));
         }
         Some(text)
-    }
-
-    /// Qualifies an answer without a risk, if it may change once the starting pods are Ready.
-    fn describe_starting_workloads(self) -> Option<String> {
-        let names = &self.header.still_starting;
-        if names.is_empty() || self.first_risk().is_some() {
-            return None;
-        }
-        let subject = abbreviated_sentence_list(names, MAX_LISTED_NAMES);
-        let is = singular_or_plural(names.len(), "is", "are");
-        let it = singular_or_plural(names.len(), "it", "they");
-        Some(format!(
-            "only Ready pods count, and {subject} {is} still starting. Check again once {it} {is} Ready"
-        ))
     }
 }

@@ -109,7 +109,7 @@ fn degraded_workloads<'a>(
     let degraded = trace.model.workloads.with_ids().filter(|(index, workload)| {
         let ready = super::remaining::count_running(trace, end, *index, true);
         let mut controllers = trace.model.controllers_of(*index);
-        ready < workload.ready_before && !controllers.any(|it| matches!(it.owner, Owner::Job(_)))
+        ready < workload.up_before && !controllers.any(|it| matches!(it.owner, Owner::Job(_)))
     });
     degraded.map(|(_, workload)| workload.key.to_string())
 }

@@ -142,7 +142,8 @@ impl<'c, 'a> BlockingBudget<'c, 'a> {
         let Self { context, entry, end, .. } = *self;
         // If the drain evicted none of the PDB's pods, a replacement cannot be the cause.
         let is_untouched = entry.candidates.iter().all(|pod| end.fates[*pod] == PodFate::InPlace);
-        if self.rejected.iter().all(|pod| context.trace.timed_out(end, *pod)) {
+        let is_impatient = end.waits.get(&self.id).is_some_and(|wait| wait.is_too_long);
+        if is_impatient || self.rejected.iter().all(|pod| context.trace.timed_out(end, *pod)) {
             Reason::TimesOut
         } else if self.never_allows {
             Reason::NeverAllows

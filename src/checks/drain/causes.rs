@@ -6,7 +6,7 @@ use crate::checks::join_names;
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Remedy, Severity};
+use crate::document::finding::{Advice, Certainty, Remedy, Severity};
 use crate::document::script::Script;
 use crate::document::statement::Statement;
 use crate::fixes::recommended;
@@ -280,7 +280,7 @@ fn no_ready_pod_issue(
 ) -> Option<WorkloadIssue> {
     let trace = context.trace;
     unless_never(trace.frequency(|end| end.workload_lows[index].possible == 0))?;
-    if entry.ready_before == 0 || entry.desired == Some(0) {
+    if entry.up_before == 0 || entry.desired == Some(0) {
         return None;
     }
     let always = trace.frequency(|end| end.workload_lows[index].certain == 0) == Frequency::Always;
@@ -315,9 +315,18 @@ fn no_ready_pod_issue(
                     }),
             )
             .collect(),
-        remedy: add_budget_remedy(context, entry)
+        remedy: wait_for_starting_pods(context, entry)
+            .or_else(|| add_budget_remedy(context, entry))
             .unwrap_or_else(|| add_replica_remedy(context, entry)),
     })
+}
+
+/// Advises waiting, if a pod that is starting on another node then keeps the workload up.
+pub(super) fn wait_for_starting_pods(
+    context: &CheckContext<'_>,
+    entry: &Workload<'_>,
+) -> Option<Advice> {
+    (!entry.starting.is_empty()).then(|| super::waits::remedy(context, &entry.starting).into())
 }
 
 /// Returns whether the workload's pods are known to be recreated.
@@ -337,6 +346,8 @@ fn why_no_ready_pod(trace: &Trace<'_>, workload: WorkloadId) -> &'static str {
         "pods of a higher priority preempt its Ready pods"
     } else if entry.has_groups && (entry.ready_staying > 0 || has_victim) {
         "its pods on other nodes serve only together with the evicted ones"
+    } else if entry.is_only_starting() {
+        "the drain evicts its pods while they are still starting"
     } else if trace.model.nodes.len() == 1 {
         "all of its Ready pods are on the drained node"
     } else {

@@ -115,7 +115,7 @@ impl TakenPorts {
 /// Returns the step after the drain, and the lasting fix as its alternative.
 fn remedy(context: &CheckContext<'_>, workload: &Workload<'_>, taken: &TakenPorts) -> Remedy {
     let (key, name) = (&workload.key, &workload.key.name);
-    let after_drain = if workload.ready_before == 0 {
+    let after_drain = if workload.up_before == 0 {
         // Another node would not help a workload that was down already.
         format!("find out why no pod of {name} is Ready")
     } else {

@@ -6,7 +6,6 @@ use crate::catalog::replicas::LeaderOnly;
 use crate::checks::saturating_i64;
 use crate::document::preflight::{CountRange, OutageImpact, ReadyCounts, WorkloadLoss};
 use crate::gpustack::serving::{self, ServingComponent};
-use crate::kubernetes::health;
 use crate::kubernetes::workloads::Owner;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
@@ -23,7 +22,7 @@ fn lowest_ready(trace: &Trace<'_>, index: WorkloadId) -> i64 {
 pub(super) fn ready_counts(trace: &Trace<'_>) -> BTreeMap<WorkloadKey, ReadyCounts> {
     let mut all = BTreeMap::new();
     for (index, entry) in trace.model.workloads.with_ids().filter(|(_, entry)| entry.fully_read) {
-        let counts = ReadyCounts { lowest: lowest_ready(trace, index), before: entry.ready_before };
+        let counts = ReadyCounts { lowest: lowest_ready(trace, index), before: entry.up_before };
         let known = all.entry(entry.key.clone()).or_insert(counts);
         *known = counts.min(*known);
     }
@@ -43,7 +42,7 @@ pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
             trace.final_states.iter().any(|end| !end.fates[*candidate].is_in_place())
         };
         if !entry.fully_read
-            || entry.ready_before == 0
+            || entry.up_before == 0
             || model.is_placeholder(entry)
             || controllers.any(|controller| is_job_or_daemon_set(&controller.owner))
             || !entry.members.iter().any(may_be_removed)
@@ -52,7 +51,7 @@ pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
         }
         let after = ready_after_drain(trace, index);
         let lowest = lowest_ready(trace, index);
-        let desired = entry.desired.unwrap_or(entry.ready_before);
+        let desired = entry.desired.unwrap_or(entry.up_before);
         // A workload that is already short of replicas may lose its quorum with the next one.
         let may_lose_majority = !entry.has_groups
             && entry.ready_before < desired
@@ -60,7 +59,7 @@ pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
             && LeaderOnly::of(model.snapshot, &entry.key).is_none();
         let quorum_loss = super::quorum::quorum_loss_certainty(context, index);
         if lowest > 0
-            && after.least >= entry.ready_before
+            && after.least >= entry.up_before
             && !may_lose_majority
             && !entry.has_groups
             && quorum_loss.is_none()
@@ -74,7 +73,7 @@ pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
             role: entry.role.map(str::to_owned),
             quorum_loss,
             has_groups: entry.has_groups,
-            before: entry.ready_before,
+            before: entry.up_before,
             desired,
             lowest,
             always_down: trace.final_states.iter().all(|end| end.workload_lows[index].certain == 0),
@@ -84,9 +83,9 @@ pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
                 ..outages::outage_impact(context, index)
             },
             after,
-            after_uncordon: match after.least < entry.ready_before {
+            after_uncordon: match after.least < entry.up_before {
                 true => ready_range_after_uncordon(trace, index),
-                false => CountRange::from_values(std::iter::once(entry.ready_before)),
+                false => CountRange::from_values(std::iter::once(entry.up_before)),
             },
             gated: waits_for_kueue(trace, index),
             stops: serving::identify_component(model.snapshot, &entry.key)
@@ -127,25 +126,25 @@ fn ready_bounds_per_uncordon(
     workload: WorkloadId,
 ) -> Vec<i64> {
     let entry = &trace.model.workloads[workload];
-    if count_running(trace, end, workload, true) >= entry.ready_before {
-        return vec![entry.ready_before];
+    if count_running(trace, end, workload, true) >= entry.up_before {
+        return vec![entry.up_before];
     }
     let terminating = entry.members.iter().filter(|pod| end.fates[**pod].is_terminating());
     let may_be_replaced = saturating_i64(
-        terminating.filter(|id| health::has_worked(trace.model.candidates[**id].pod)).count(),
+        terminating.filter(|id| trace.model.candidates[**id].readiness.is_up(true)).count(),
     );
     let not_evicted = count_not_evicted(trace, end, workload, true);
     let mut ready = Vec::new();
     for uncordoned in trace.after_uncordon(end) {
         if entry.has_groups {
             let serving = |is_hopeful: bool| {
-                trace.model.count_serving(workload, |id| {
+                trace.model.count_serving(workload, true, |id| {
                     let mut all = end.replacements.with_ids();
                     let new = all.find(|(_, new)| new.replaces == Some(id));
                     match new.map(|(new, _)| uncordoned.replacements[new]) {
                         Some(after) => after.ready || is_hopeful && after.gated,
                         None if end.fates[id].is_in_place() => {
-                            health::has_worked(trace.model.candidates[id].pod)
+                            trace.model.candidates[id].readiness.is_up(true)
                         }
                         None => is_hopeful && end.fates[id].is_terminating(),
                     }
@@ -160,7 +159,7 @@ fn ready_bounds_per_uncordon(
             not_evicted + saturating_i64(replacements().filter(|after| after.ready).count());
         let gated = saturating_i64(replacements().filter(|after| after.gated).count());
         let bounds = [recovered, recovered + gated + may_be_replaced];
-        ready.extend(bounds.map(|ready| entry.ready_before.min(ready)));
+        ready.extend(bounds.map(|ready| entry.up_before.min(ready)));
     }
     ready
 }

@@ -57,6 +57,7 @@ mod terminating;
 mod unavailable_webhooks;
 mod unschedulable;
 pub(crate) mod volumes;
+mod waits;
 mod worker_label;
 pub(crate) mod workloads;
 
@@ -126,6 +127,7 @@ const CHECKS: &[&[DrainCheck]] = &[
     serving::CHECKS,
     eviction_webhooks::CHECKS,
     volumes::CHECKS,
+    waits::CHECKS,
     workloads::CHECKS,
 ];
 

@@ -16,7 +16,7 @@ use crate::fixes::repair;
 use crate::kubernetes::drain::{DrainRefusal, FilterResult};
 use crate::kubernetes::{eviction, health};
 use crate::simulation::eviction::ids::{CandidateId, WorkloadId};
-use crate::simulation::eviction::model::{Budget, Candidate};
+use crate::simulation::eviction::model::Budget;
 use crate::simulation::eviction::state::PodFate;
 use crate::simulation::eviction::trace::Trace;
 use crate::simulation::health::will_start;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::outcome::BLOCKING_CODES;
 use crate::document::outcome::DrainOutcome;
@@ -70,10 +71,18 @@ pub(super) fn drain_result(traces: &[Trace<'_>], findings: &[Finding]) -> DrainR
     let all: Vec<(DrainOutcome, Frequency)> = traces.iter().map(overall_outcome).collect();
     let (outcome, certainty) = common_outcome(&all);
     let waits = outcome == DrainOutcome::Finishes && waits_for_operators(traces, None);
-    let certainty =
-        if waits || waits_for_new_node(findings, None) { Certainty::Possible } else { certainty };
+    // The longest wait is the one that the user notices.
+    let delays = findings.iter().filter(|finding| finding.code == Code::PdbDelaysDrain);
+    let delay = delays.max_by_key(|finding| finding.certainty);
+    let delay = delay.filter(|_| outcome == DrainOutcome::Finishes);
+    let awaits_start = delay.is_some_and(|finding| finding.certainty == Certainty::Possible);
+    let certainty = if waits || awaits_start || waits_for_new_node(findings, None) {
+        Certainty::Possible
+    } else {
+        certainty
+    };
     let is_held = waits || !matches!(outcome, DrainOutcome::Finishes | DrainOutcome::Unknown);
-    let cause = blocking_finding(findings, None).filter(|_| is_held);
+    let cause = blocking_finding(findings, None).filter(|_| is_held).or(delay);
     let why = match (cause, outcome) {
         (Some(cause), _) => cause.message.clone(),
         (None, _) if waits => "an eviction waits until an operator allows it".to_owned(),
@@ -81,7 +90,8 @@ pub(super) fn drain_result(traces: &[Trace<'_>], findings: &[Finding]) -> DrainR
         (None, DrainOutcome::Unknown) => "it depends on what was not read".to_owned(),
         (None, _) => format!("it {}", outcome.as_str()),
     };
-    DrainResult { outcome, certainty, why, cause: cause.map(Finding::key), per_node }
+    let wait_seconds = super::waits::longest(traces);
+    DrainResult { outcome, certainty, why, cause: cause.map(Finding::key), wait_seconds, per_node }
 }
 
 /// Returns the first finding that blocks the drain of `node`, or of any node.

@@ -92,14 +92,16 @@ fn quorum_remedy(
 ) -> Advice {
     let (key, kubectl) = (&entry.key, context.kubectl);
     let name = &key.name;
+    if entry.up_before == members
+        && let Some(wait) = super::causes::wait_for_starting_pods(context, entry)
+    {
+        return wait;
+    }
     if entry.ready_before < members {
         let text = format!("get all pods of {name} Ready");
         // If the replacement is missing too, the finding that explains why has the better fix.
-        let remedy = if ready_after < entry.ready_before {
-            Remedy::no_fix(text)
-        } else {
-            Remedy::repair(text)
-        };
+        let remedy =
+            if ready_after < entry.up_before { Remedy::no_fix(text) } else { Remedy::repair(text) };
         return remedy
             .with_command(kubectl.read_only_script([
                 "get",

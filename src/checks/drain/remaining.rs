@@ -5,7 +5,7 @@ use crate::cluster::objects::WorkloadKind;
 use crate::document::preflight::CountRange;
 use crate::kubernetes::health;
 use crate::simulation::eviction::ids::WorkloadId;
-use crate::simulation::eviction::model::Workload;
+use crate::simulation::eviction::model::{Readiness, Workload};
 use crate::simulation::eviction::state::SimulatedPod;
 use crate::simulation::eviction::trace::{FinalState, Trace};
 use crate::simulation::frequency::Frequency;
@@ -18,7 +18,7 @@ pub(super) fn count_running<'a>(
     ready_only: bool,
 ) -> i64 {
     let is_back = |replacement: &SimulatedPod| trace.is_ready_elsewhere(end, replacement);
-    if let Some(serving) = end.count_serving(&trace.model, workload, is_back) {
+    if let Some(serving) = end.count_serving(&trace.model, workload, true, is_back) {
         return serving;
     }
     let replaced = end.replacements_of(workload).filter(|(_, replacement)| is_back(replacement));
@@ -34,14 +34,15 @@ pub(super) fn count_not_evicted(
 ) -> i64 {
     let entry = &trace.model.workloads[workload];
     let staying = if ready_only {
-        entry.ready_staying
+        entry.count_staying(true)
     } else {
         saturating_i64(entry.staying.iter().filter(|pod| pod.status.phase == "Running").count())
     };
     let in_place = entry.members.iter().filter(|index| {
-        end.fates[**index].is_in_place()
-            && (health::is_serving(trace.model.snapshot, trace.model.candidates[**index].pod)
-                || !ready_only)
+        let candidate = &trace.model.candidates[**index];
+        let is_up = health::is_serving(trace.model.snapshot, candidate.pod)
+            || candidate.readiness == Readiness::Starting;
+        end.fates[**index].is_in_place() && (is_up || !ready_only)
     });
     staying + saturating_i64(in_place.count())
 }
@@ -70,11 +71,11 @@ fn describe_pods_left(
     let CountRange { least, most } = ready_after_drain(trace, index);
     let certain = frequency == Frequency::Always && least == most;
     let word = |is: &'static str, may: &'static str| if certain { is } else { may };
-    if entry.key.kind == WorkloadKind::Job || least >= entry.ready_before {
+    if entry.key.kind == WorkloadKind::Job || least >= entry.up_before {
         return None;
     }
     let (size, unit) = (entry.replica_size(), entry.unit());
-    let (before, least) = (entry.ready_before / size, least / size);
+    let (before, least) = (entry.up_before / size, least / size);
     // The full outage comes first, even if fewer replicas last longer.
     let name = if least > 0 && is_down_in_every_run(trace, index) {
         format!("{name} has no {unit} until a replacement is Ready. Then it")

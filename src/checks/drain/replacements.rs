@@ -181,7 +181,7 @@ pub(super) fn not_created_issue(
         statement: Some(Statement { why: reasons.first().cloned(), ..Statement::new(&effect) }),
         frequency,
         // A pod that the uncordon does not restore needs intervention, even if others still run.
-        min_severity: if entry.ready_before == 0 || is_permanent {
+        min_severity: if entry.up_before == 0 || is_permanent {
             Severity::AtRisk
         } else {
             Severity::Info

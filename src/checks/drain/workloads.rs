@@ -106,7 +106,7 @@ fn some_workload_drops_to<'a>(
 ) -> bool {
     workloads.iter().any(|index| {
         let entry = &trace.model.workloads[*index];
-        entry.ready_before >= least * entry.replica_size()
+        entry.up_before >= least * entry.replica_size()
             && count_running(trace, end, *index, true) <= most * entry.replica_size()
             && !may_return_to_drained_node(trace, end, *index)
     })
@@ -149,7 +149,7 @@ fn workload_impact(
     let (trace, role) = (context.trace, context.role(index));
     // Nothing calls the other components, so they work even if they are not Ready.
     let serves = role.loss == LossImpact::ApiRequests;
-    let before = if serves { entry.ready_before } else { entry.pods_before };
+    let before = if serves { entry.up_before } else { entry.pods_before };
     if before == 0 || entry.desired == Some(0) {
         return None;
     }
@@ -162,7 +162,7 @@ fn workload_impact(
     let size = entry.replica_size();
     let impact = WorkloadImpact {
         role,
-        before: entry.ready_before,
+        before: entry.up_before,
         after: loss.map_or(0, |loss| loss.after.least),
         outage,
         one_left: if serves && before >= 2 * size { ends_with(size) } else { Frequency::Never },
@@ -378,7 +378,7 @@ fn last_operator_pod_finding(
     entry: &Workload<'_>,
 ) -> Option<Finding> {
     let mut controllers = context.trace.model.controllers_of(index);
-    if entry.ready_before == 0 || !controllers.any(Controller::has_unknown_operator) {
+    if entry.up_before == 0 || !controllers.any(Controller::has_unknown_operator) {
         return None;
     }
     let key = &entry.key;
@@ -486,5 +486,9 @@ fn describe_consequence(
     let during =
         if fewest == after { String::new() } else { format!(", {fewest} at the worst moment") };
     let counted = if entry.has_groups { "Ready pods in complete replicas" } else { "Ready pods" };
-    format!("{counted}: {} before{during}, {after} after the drain", entry.ready_before)
+    let starting = match entry.up_before - entry.ready_before {
+        0 => String::new(),
+        count => format!(" and {count} starting"),
+    };
+    format!("{counted}: {}{starting} before{during}, {after} after the drain", entry.ready_before)
 }

@@ -238,7 +238,7 @@ fn service_finding(
     }
     let lost = context.failure.lost_endpoints[id].pods.iter();
     let keeps_pods = |id: &WorkloadId| {
-        model.count_serving(*id, |_| false).unwrap_or(model.workloads[*id].ready_staying) > 0
+        model.count_serving(*id, false, |_| false).unwrap_or(model.workloads[*id].ready_staying) > 0
     };
     let mut workloads = lost.filter_map(|pod| model.candidates[*pod].workload);
     let workload = &model.workloads[workloads.find(keeps_pods)?];

@@ -40,12 +40,13 @@ pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
                     models::name_and_role(context.snapshot, pod).unwrap_or((model.model, None));
                 let entry = models.entry((workload_key(MODEL_KIND, pod, name), role));
                 let (_, instances) = entry.or_insert((pod, BTreeSet::new()));
-                instances.extend((pod.status.phase == "Running").then_some(model.instance));
+                let is_up = pod.status.phase == "Running" || candidate.readiness.is_up(true);
+                instances.extend(is_up.then_some(model.instance));
             }
             (None, None) => {
                 let (key, before) = (
                     workload_key(&WorkloadKind::Pod, pod, &pod.metadata.name),
-                    i64::from(health::has_worked(pod)),
+                    i64::from(candidate.readiness.is_up(true)),
                 );
                 rows.push(row(context, key, [before, 0], RecoveryCause::NotRecreated));
             }

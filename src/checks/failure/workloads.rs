@@ -57,9 +57,19 @@ fn loses_pod(context: &FailureContext<'_>, id: WorkloadId) -> bool {
     })
 }
 
-/// Returns the number of a workload's original pods that are Ready in `state`.
+/// Returns the number of a workload's original pods that keep it up in `state`.
 fn count_survivors<'a>(model: &Model<'a>, state: &RunState<'a>, id: WorkloadId) -> i64 {
-    if let Some(serving) = state.count_serving(model, id, |_| false) {
+    count_spared(model, state, id, model.workloads[id].is_only_starting())
+}
+
+/// Returns the number of a workload's original pods that are Ready in `state`, or also starting.
+fn count_spared<'a>(
+    model: &Model<'a>,
+    state: &RunState<'a>,
+    id: WorkloadId,
+    counts_starting: bool,
+) -> i64 {
+    if let Some(serving) = state.count_serving(model, id, counts_starting, |_| false) {
         return serving;
     }
     let workload = &model.workloads[id];
@@ -67,18 +77,19 @@ fn count_survivors<'a>(model: &Model<'a>, state: &RunState<'a>, id: WorkloadId) 
         let candidate = &model.candidates[**member];
         candidate.is_victim
             && state.fates[**member].is_in_place()
-            && health::is_serving(model.snapshot, candidate.pod)
+            && candidate.readiness.is_up(counts_starting)
+            && !candidate.pod.metadata.is_terminating()
     });
-    workload.ready_staying + saturating_i64(spared.count())
+    workload.count_staying(counts_starting) + saturating_i64(spared.count())
 }
 
-/// Returns the number of a workload's Ready pods in `state`.
+/// Returns the number of a workload's Ready pods in `state`, once all have started.
 pub(super) fn count_ready<'a>(model: &Model<'a>, state: &RunState<'a>, id: WorkloadId) -> i64 {
-    if let Some(serving) = state.count_serving(model, id, |new| state.is_ready(model, new)) {
+    if let Some(serving) = state.count_serving(model, id, true, |new| state.is_ready(model, new)) {
         return serving;
     }
     let new = state.replacements.of_workload(id).filter(|(_, it)| state.is_ready(model, it));
-    count_survivors(model, state, id) + saturating_i64(new.count())
+    count_spared(model, state, id, true) + saturating_i64(new.count())
 }
 
 /// Returns when each of a workload's replacements is Ready, earliest first.
@@ -97,7 +108,7 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
     if !workload.fully_read || model.is_placeholder(workload) {
         return None;
     }
-    let before = workload.ready_before;
+    let before = workload.up_before;
     let ends: Vec<i64> = runs.iter().map(|end| count_ready(model, end, id)).collect();
     let kinds = runs.iter().zip(&ends).map(|(end, ready)| match context.stage.state(end) {
         _ if *ready >= before => Recovery::Automatic,
@@ -117,16 +128,20 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
     let (mut first, mut last) = (Vec::new(), Vec::new());
     for end in runs {
         let arrivals = ready_times(end, id);
-        let missing = match usize::try_from(before - count_survivors(model, end, id)).unwrap_or(0) {
-            // A group may have lost pods that its count does not include.
-            1.. if workload.has_groups => arrivals.len(),
-            missing => missing,
-        };
+        let missing =
+            match usize::try_from(before - count_spared(model, end, id, true)).unwrap_or(0) {
+                // A group may have lost pods that its count does not include.
+                1.. if workload.has_groups => arrivals.len(),
+                missing => missing,
+            };
         let needed = &arrivals[..missing.min(arrivals.len())];
         // The workload has recovered with its last pod, which may be any of them.
         let at = needed.iter().map(|arrival| arrival.at).reduce(DurationRange::later_of);
         last.extend(needed.last().zip(at).map(|(arrival, at)| Arrival { at, ..*arrival }));
-        first.extend(if workload.has_groups {
+        first.extend(if count_spared(model, end, id, true) > count_survivors(model, end, id) {
+            // A pod that is starting elsewhere ends the outage.
+            Some(DurationRange::new(0, context.failure.startup[id].map_or(0, |start| start.most)))
+        } else if workload.has_groups {
             at
         } else {
             needed.first().map(|arrival| arrival.at)

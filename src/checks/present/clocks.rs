@@ -63,7 +63,7 @@ pub(super) fn doubtful_leader(
         new_finding(Code::LeaseStale, Severity::AtRisk, Certainty::Possible, object, message)
             .with_fact(format!("its lease is as old as the heartbeat of {}", skew.node))
             .with_fact(
-                "nothing shows that the controller manager works, which would notice a frozen node",
+                "a frozen node stays Ready for a minute, or longer without a controller manager",
             );
     Some(cause(&skew, kubectl).explain(finding, &[]))
 }

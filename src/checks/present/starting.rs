@@ -1,7 +1,4 @@
-//! Finds the workloads whose loss a prediction does not count, because they are still starting.
-//!
-//! Predictions count Ready pods, and a starting pod raises no alarm. The same question may therefore
-//! get a worse verdict a minute later, and the answer has to say so.
+//! Finds the workloads that wait for a starting pod on some nodes, for `stillStarting`.
 
 use std::collections::BTreeSet;
 

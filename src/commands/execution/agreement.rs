@@ -1,6 +1,7 @@
 //! The risks that the user has agreed to.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use crate::commands::execution::checks::CurrentPreflight;
 use crate::commands::execution::stop::Stop;
@@ -11,6 +12,7 @@ use crate::document::finding::{Finding, Verdict};
 use crate::document::outcome::BLOCKING_CODES;
 use crate::document::plan::Plan;
 use crate::document::preflight::DrainPreflight;
+use crate::document::seconds::DurationRange;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::maintenance::records::rivals::serving_workload;
 
@@ -98,10 +100,11 @@ impl Agreement {
 
     /// Returns the worst finding that is new, or worse than agreed.
     fn first_surprise<'a>(&self, findings: &'a [Finding]) -> Option<&'a Finding> {
-        // The run has cordoned its nodes itself.
-        let counted = findings.iter().filter(|finding| {
-            finding.affects_verdict() && finding.code != Code::NodeAlreadyCordoned
-        });
+        // The run cordons its nodes, waits for PDBs, and waits for the models that it has moved.
+        const HANDLED: [Code; 3] =
+            [Code::NodeAlreadyCordoned, Code::PdbDelaysDrain, Code::ReplicaMayBeLoading];
+        let counted =
+            findings.iter().filter(|it| it.affects_verdict() && !HANDLED.contains(&it.code));
         counted.filter(|finding| !self.covers(finding)).rev().max_by_key(|finding| finding.severity)
     }
 
@@ -156,6 +159,23 @@ pub(crate) fn check_data_is_accepted<'f>(
 ) -> Result<(), Stop> {
     let data = findings.into_iter().filter(|finding| finding.deletes_data());
     check_accepted(&data.collect::<Vec<_>>(), "back it up")
+}
+
+/// Fails if a limit of the user would end a drain while it only waits.
+pub(crate) fn check_patience(
+    current: &CurrentPreflight,
+    stuck_after: Option<Duration>,
+) -> Result<(), Stop> {
+    let Some(seconds) = current.document.drain.wait_seconds else { return Ok(()) };
+    let limits = [("--stuck-after", stuck_after), ("--timeout", current.request.flags.timeout)];
+    let wait = Duration::from_secs(seconds.into());
+    let Some((flag, _)) = limits.iter().find(|(_, limit)| limit.is_some_and(|it| it < wait)) else {
+        return Ok(());
+    };
+    let time = DurationRange::exactly(seconds).format_long();
+    let because = format!("a PDB makes the drain wait {time}, which is longer than {flag}");
+    Err(Stop::with_outcome(RealDrainOutcome::Refused, because)
+        .with_hint(format!("raise {flag}, or leave it out")))
 }
 
 /// Fails unless all of these findings are accepted, with the flags that accept the others.

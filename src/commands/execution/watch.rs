@@ -175,6 +175,7 @@ impl DrainMonitor {
         let times = PodTimes {
             start: seconds(self.workloads.start_seconds().into()),
             grace: seconds(self.last.as_ref().map_or(0, |poll| poll.grace_seconds)),
+            predicted_wait: seconds(self.current.document.drain.wait_seconds.unwrap_or(0).into()),
             requested_grace: seconds(self.current.request.flags.grace_period),
         };
         let patience = times.patience(stage, self.stuck_after);
@@ -301,6 +302,8 @@ impl DrainMonitor {
 struct PodTimes {
     start: Duration,
     grace: Duration,
+    /// The time for which a PDB is predicted to reject the evictions.
+    predicted_wait: Duration,
     /// The value of `--grace-period`.
     requested_grace: Duration,
 }
@@ -313,7 +316,8 @@ impl PodTimes {
             Stage::Preparation => stuck_after.unwrap_or(self.start.max(Duration::from_mins(10))),
             Stage::Evictions => {
                 let longest = self.start.max(self.grace + Duration::from_mins(1));
-                stuck_after.unwrap_or(longest.max(Duration::from_mins(5))).max(self.requested_grace)
+                let least = self.predicted_wait + Duration::from_mins(5);
+                stuck_after.unwrap_or(longest.max(least)).max(self.requested_grace)
             }
         }
     }
@@ -350,6 +354,11 @@ mod tests {
         let hour = Duration::from_hours(1);
         assert_eq!(minutes(&PodTimes::default(), None), [10, 5]);
         assert_eq!(minutes(&PodTimes { grace: hour, ..PodTimes::default() }, None), [10, 61]);
+
+        assert_eq!(
+            minutes(&PodTimes { predicted_wait: hour, ..PodTimes::default() }, None),
+            [10, 65]
+        );
 
         let slow_start = PodTimes { start: hour, ..PodTimes::default() };
         assert_eq!(minutes(&slow_start, None), [60, 60]);

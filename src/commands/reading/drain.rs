@@ -15,6 +15,7 @@ use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::commands::common::failure::Failure;
 use crate::commands::common::rbac::Permissions;
 use crate::kubernetes::drain::{self, DrainFlags, FilterResult};
+use crate::kubernetes::leases::NODE_LEASE_NAMESPACE;
 use crate::kubernetes::{control_plane, preemption};
 use crate::simulation::eviction::trace;
 
@@ -130,6 +131,8 @@ pub(crate) async fn read_with_reader(
         (Kind::PersistentVolume, Scope::Cluster),
         // No replacement starts without the scheduler and the controller manager.
         (Kind::Lease, Scope::Namespace(controllers::NAMESPACE.to_owned())),
+        // A node that has just died is still Ready, and only its heartbeat shows that.
+        (Kind::Lease, Scope::Namespace(NODE_LEASE_NAMESPACE.to_owned())),
     ];
     first.extend(pod_lists(query.names));
     let (reader, mut snapshot) = connect_and_read(connection, &first).await?;

@@ -1,4 +1,4 @@
-//! Reads expired Leases again, because a holder with a wrong clock renews them with an old time.
+//! Reads late Leases again, because a holder with a wrong clock renews them with an old time.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -6,15 +6,17 @@ use std::time::Duration;
 use crate::checks::present::controllers;
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
-use crate::cluster::objects::Lease;
+use crate::cluster::objects::{Lease, Pod, WorkloadKind};
 use crate::cluster::snapshot::{Scope, Snapshot, SnapshotSource};
 use crate::commands::common::failure::Failure;
-use crate::kubernetes::clock::CONTROLLER_MANAGER;
+use crate::kubernetes::clock::{self, CONTROLLER_MANAGER};
 use crate::kubernetes::health;
 use crate::kubernetes::leases::{self, Holder, NODE_LEASE_NAMESPACE};
 
 /// The number of reads. Together they cover the longest common retry period, the 5 s of CSI sidecars.
 const MAX_READS: usize = 6;
+/// The number of reads that cover the 10 s between two heartbeats of a node.
+const MAX_HEARTBEAT_READS: usize = 12;
 const PAUSE: Duration = Duration::from_secs(1);
 
 /// The age up to which a wrong clock is a likely cause, if no heartbeat shows that. Many clusters have
@@ -34,7 +36,9 @@ pub(super) async fn read(reader: &ApiReader, snapshot: &mut Snapshot) -> Result<
 
     let mut awaited: Vec<Lease> =
         elections(snapshot).filter(|lease| is_in_doubt(snapshot, lease)).cloned().collect();
-    for _ in 0..MAX_READS {
+    awaited.extend(late_heartbeats(snapshot).cloned());
+    for count in 0..MAX_HEARTBEAT_READS {
+        awaited.retain(|lease| count < MAX_READS || leases::is_heartbeat(lease));
         if awaited.is_empty() {
             break;
         }
@@ -58,6 +62,19 @@ pub(super) async fn read(reader: &ApiReader, snapshot: &mut Snapshot) -> Result<
         });
     }
     Ok(())
+}
+
+/// Returns the heartbeats of the nodes that may have died, and have a pod that may be the last one.
+fn late_heartbeats(snapshot: &Snapshot) -> impl Iterator<Item = &Lease> {
+    snapshot.leases.loaded_in_namespace(NODE_LEASE_NAMESPACE).iter().filter(|lease| {
+        let node = &lease.metadata.name;
+        let is_replica = |pod: &Pod| {
+            let owner = pod.metadata.controller().map(|owner| &owner.kind);
+            health::has_worked(pod) && !pod.is_mirror() && owner != Some(&WorkloadKind::DaemonSet)
+        };
+        clock::missed_seconds(snapshot, node).is_some()
+            && snapshot.pods.loaded_on_node(node).any(is_replica)
+    })
 }
 
 fn elections(snapshot: &Snapshot) -> impl Iterator<Item = &Lease> {

@@ -323,7 +323,7 @@ fn overall_drain_result(
             (DrainOutcome::Finishes, Certainty::Certain, why, worst.map(Finding::key))
         }
     };
-    DrainResult { outcome, certainty, why, cause, per_node }
+    DrainResult { outcome, certainty, why, cause, wait_seconds: None, per_node }
 }
 
 /// Returns the total number of minutes that the drainer waits for blocked pods.

@@ -12,7 +12,8 @@
 //! The run asks its [`Chooser`] about everything that cannot be predicted: which node the scheduler
 //! picks, the order in which evictions arrive, how fast replacements become Ready, how long a pod
 //! takes to terminate, and whether a pod is replaced before the next one of its round is evicted.
-//! `delayed_evictions` varies what the PDBs allow at the moment of a preemption.
+//! `delayed_evictions` varies what the PDBs allow at the moment of a preemption, and `waits` lets
+//! time pass if they allow nothing.
 //!
 //! It assumes that up to ten evictions arrive together, and that a terminating backend no longer
 //! serves requests, although it may still admit a replacement that is created immediately.
@@ -21,6 +22,7 @@ mod delayed_evictions;
 mod failure;
 mod late_requests;
 mod scheduler;
+mod waits;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -33,7 +35,7 @@ use crate::kubernetes::scheduling::IncomingPod;
 pub(super) use self::scheduler::MANY_PODS;
 use super::chooser::Chooser;
 use super::ids::{BudgetId, CandidateId, IdVec, ReplacementId};
-use super::model::{Model, saturating_i64};
+use super::model::{Candidate, Model, saturating_i64};
 use super::sampling::order::counted_by_spread;
 use super::sampling::{PlacementStrategy, Sampler};
 use super::state::{PodFate, RunState};
@@ -93,7 +95,7 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
                 false => self.simulate_evictions(state),
             };
             if removals.is_empty() {
-                if self.schedule_pending_before_retry(state) {
+                if self.schedule_pending_before_retry(state) || self.wait_for_budgets(state) {
                     continue;
                 }
                 let moved = self.operator_removals(state);
@@ -283,12 +285,7 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
                 removals.accepted.push(index);
                 continue;
             }
-            let budgets: Vec<_> = candidate
-                .budgets
-                .iter()
-                .map(|budget| (self.model.budgets[*budget].budget, state.allowances[*budget]))
-                .collect();
-            match eviction::respond(candidate.pod.is_ready(), &budgets) {
+            match self.response_of_budgets(state, candidate) {
                 EvictionResponse::Accepted => removals.accepted.push(index),
                 EvictionResponse::AcceptedUsingBudget => {
                     by_budget.entry(candidate.budgets[0]).or_default().push(index)
@@ -305,6 +302,19 @@ impl<'p, 'a, 'b> Run<'p, 'a, 'b> {
             removals.budgets.push(budget);
         }
         removals
+    }
+
+    fn response_of_budgets(
+        &self,
+        state: &RunState<'a>,
+        candidate: &Candidate<'a>,
+    ) -> EvictionResponse {
+        let budgets: Vec<_> = candidate
+            .budgets
+            .iter()
+            .map(|budget| (self.model.budgets[*budget].budget, state.allowances[*budget]))
+            .collect();
+        eviction::respond(state.is_candidate_ready(candidate), &budgets)
     }
 
     /// Chooses which `allowed` of a PDB's pods are evicted first. Equivalent pods are grouped, so

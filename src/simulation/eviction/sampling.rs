@@ -442,9 +442,8 @@ pub(super) fn run_seed(run: usize) -> u64 {
 fn initial_state<'a>(model: &Model<'a>, chooser: &mut Chooser) -> RunState<'a> {
     let mut blockers = model.candidates.iter().flat_map(|candidate| &candidate.deletion_blockers);
     let has_uncertain_blocker = blockers.any(DeletionBlocker::is_uncertain);
-    let disrupted = model.budgets.iter().any(|budget| {
-        !budget.budget.status.disrupted_pods.is_empty() || !budget.starting.is_empty()
-    });
+    let disrupted =
+        model.budgets.iter().any(|budget| !budget.budget.status.disrupted_pods.is_empty());
     let third_parties_cooperate = !(has_uncertain_blocker || disrupted) || !chooser.pick_bool();
     let termination_grace = choose_termination_grace(model, chooser);
     let mut state = RunState::new(model, third_parties_cooperate, termination_grace);

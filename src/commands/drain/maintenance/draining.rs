@@ -8,6 +8,7 @@ use crate::checks::results::ViewOptions;
 use crate::commands::drain::models;
 use crate::commands::drain::script::parse_expected;
 use crate::commands::execution::agreement::Agreement;
+use crate::commands::execution::agreement::check_patience;
 use crate::commands::execution::checks::{CurrentPreflight, with_assumptions};
 use crate::commands::execution::journal::{CordonRule, Ending};
 use crate::commands::execution::stop::Stop;
@@ -133,6 +134,7 @@ impl Runner<'_> {
         });
         current.check_no_other_run(&run).await?;
         self.check_etcd(current).await?;
+        check_patience(current, self.args.stuck_after)?;
 
         let unprepared = agreement.check(&current.document).map(|()| Vec::new());
         let Some((steps, prepared)) = plan_preparation(current, self.args.prepare) else {

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 
 use crate::catalog::operators;
-use crate::cluster::objects::{Pod, PodDisruptionBudget};
+use crate::cluster::objects::{Pod, PodDisruptionBudget, WorkloadKind};
 use crate::cluster::snapshot::{NotRead, Scope};
 use crate::document::gap::{Gap, GapClass};
 use crate::kubernetes::disruption::{self, BudgetPod};
 use crate::kubernetes::eviction::{self, Allowance};
 use crate::kubernetes::health;
+use crate::kubernetes::node_lifecycle::Timers;
 use crate::kubernetes::selectors;
 use crate::kubernetes::versions::SYNCS_ALL_MATCHING_PDBS;
 use crate::kubernetes::workloads;
@@ -115,6 +116,7 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
             unread: false,
             others: Vec::new(),
             starting: Vec::new(),
+            stranded: Vec::new(),
             candidates,
             overlooked,
             controllers: Vec::from_iter(residents.controllers.iter().copied().filter(|id| {
@@ -157,9 +159,11 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
         self.budgets.add(entry);
     }
 
-    /// Records the selected pods that are not part of the simulation.
+    /// Records the selected pods that are not part of the simulation, and those that time changes.
     fn record_other_pods(&self, entry: &mut Budget<'a>, pods: &[&'a Pod]) {
         for pod in pods {
+            entry.starting.extend(self.may_become_healthy(pod).then_some(*pod));
+            entry.stranded.extend(self.seconds_until_replaced(pod).map(|seconds| (*pod, seconds)));
             let leaves = self.scope.removable_candidate(pod).is_some();
             if leaves || self.owners.waiting.iter().any(|waiting| std::ptr::eq(waiting.pod, *pod)) {
                 continue;
@@ -169,20 +173,31 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
             let mut other = to_budget_pod(pod);
             other.healthy &= is_reachable;
             entry.others.push(other);
-            if is_reachable && self.may_become_healthy(pod) {
-                entry.starting.push(&pod.metadata.name);
-            }
         }
     }
 
     fn may_become_healthy(&self, pod: &Pod) -> bool {
-        let (snapshot, is_stopping) = (self.scope.snapshot, pod.metadata.is_terminating());
-        if !is_stopping && !pod.is_creating_containers() {
-            return false;
+        let snapshot = self.scope.snapshot;
+        if !pod.metadata.is_terminating() {
+            return is_starting(snapshot, pod);
         }
-        let Some(key) = workloads::workload_key(snapshot, pod) else { return !is_stopping };
-        let workload = WorkloadPods::find(snapshot, &key);
-        is_starting(snapshot, pod) || workload.is_being_replaced(pod)
+        let key = workloads::workload_key(snapshot, pod);
+        self.scope.removable_candidate(pod).is_none()
+            && key.is_some_and(|key| WorkloadPods::find(snapshot, &key).is_being_replaced(pod))
+    }
+
+    /// Returns when the pod of an unreachable node is deleted. Only a ReplicaSet replaces it then,
+    /// because the pod stays Terminating.
+    fn seconds_until_replaced(&self, pod: &Pod) -> Option<u32> {
+        let DrainScope { snapshot, placement, baseline, .. } = self.scope;
+        if baseline.is_kubelet_reachable(pod)
+            || pod.metadata.is_terminating()
+            || pod.metadata.controller()?.kind != WorkloadKind::ReplicaSet
+            || self.scope.nodes.contains(&placement.node_id(pod.node()?)?)
+        {
+            return None;
+        }
+        Timers::from_snapshot(snapshot).seconds_until_deletion(placement, pod)
     }
 
     /// Returns the unread data that prevents recomputing the PDB's status, if any.
@@ -223,6 +238,7 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
                 unread: true,
                 others: Vec::new(),
                 starting: Vec::new(),
+                stranded: Vec::new(),
                 candidates,
                 overlooked: Vec::new(),
                 controllers: workload

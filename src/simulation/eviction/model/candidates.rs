@@ -5,7 +5,7 @@ use jiff::Timestamp;
 
 use crate::catalog::models::restarted_with;
 use crate::cluster::ids::{NodeId, PodId};
-use crate::cluster::objects::Pod;
+use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::document::gap::{Gap, GapClass};
 use crate::kubernetes::cache::address_of;
@@ -14,14 +14,15 @@ use crate::kubernetes::drain::{self, DrainFlags, DrainRefusal, FilterResult, Kee
 use crate::kubernetes::eviction;
 use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::workloads::{self, Owner};
+use crate::simulation::health::is_starting;
 
 use super::super::assumptions::Assumptions;
 use super::super::baseline::Baseline;
 use super::super::ids::{BudgetId, CandidateId, ControllerId, IdVec, WorkloadId};
 use super::{DeletionBlocker, Gaps, PodTemplates, RemovalRequests};
 
-/// A pod on a drained node, or a victim: a pod on another node that a replacement may preempt, or
-/// that restarts with its group.
+/// A pod on a drained node, or a victim: a pod on another node that a replacement may preempt,
+/// that restarts with its group, or whose toleration of an unreachable node ends.
 #[derive(Clone, Debug)]
 pub struct Candidate<'a> {
     pub pod: &'a Pod,
@@ -32,6 +33,7 @@ pub struct Candidate<'a> {
     pub node: NodeId,
     /// Whether the pod is on a node that is not drained, so that kubectl does not remove it.
     pub is_victim: bool,
+    pub readiness: Readiness,
     /// The other pods of its group, if its operator deletes them when it loses this one.
     pub restarts: Vec<CandidateId>,
     /// The result of kubectl's drain filters.
@@ -47,6 +49,31 @@ pub struct Candidate<'a> {
     pub deletion_blockers: Vec<DeletionBlocker>,
     /// The API requests that remove the pod.
     pub removal: RemovalRequests<'a>,
+}
+
+/// Whether a pod serves when the event begins.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Readiness {
+    Ready,
+    /// It becomes Ready if it gets the time.
+    Starting,
+    Unready,
+}
+
+impl Readiness {
+    pub(super) fn of(snapshot: &Snapshot, pod: &Pod) -> Self {
+        if pod.is_ready() {
+            return Self::Ready;
+        }
+        // A Job that has not started loses no work, and a DaemonSet's pod serves only its node.
+        let owner = pod.metadata.controller().map(|owner| &owner.kind);
+        let serves = !matches!(owner, Some(WorkloadKind::Job | WorkloadKind::DaemonSet));
+        if serves && is_starting(snapshot, pod) { Self::Starting } else { Self::Unready }
+    }
+
+    pub(crate) fn is_up(self, counts_starting: bool) -> bool {
+        self == Self::Ready || counts_starting && self == Self::Starting
+    }
 }
 
 /// The drain's parameters and candidates. This is the first model pass, and all others read it.
@@ -103,7 +130,11 @@ impl<'a> DrainScope<'a> {
                     baseline.pod(pod).node().and_then(|node| placement.node_id(node))
                 && !nodes.contains(&node)
             {
-                candidates.add(victim_candidate(snapshot, pod, node));
+                let mut victim = victim_candidate(snapshot, pod, node);
+                if !baseline.is_kubelet_reachable(victim.pod) {
+                    victim.readiness = Readiness::Unready;
+                }
+                candidates.add(victim);
             }
         }
         let (baseline, flags) = (baseline.clone(), flags.clone());
@@ -251,6 +282,7 @@ fn victim_candidate(snapshot: &Snapshot, index: PodId, node: NodeId) -> Candidat
         drain_position: usize::MAX,
         node,
         is_victim: true,
+        readiness: Readiness::of(snapshot, pod),
         restarts: Vec::new(),
         filter_result: FilterResult::Remove,
         owner: workloads::resolve_owner(snapshot, pod),

@@ -23,7 +23,7 @@ mod serving;
 
 pub use admission::{RemovalRequests, StartRequests};
 pub(super) use budgets::to_budget_pod;
-pub use candidates::{Candidate, DrainScope};
+pub use candidates::{Candidate, DrainScope, Readiness};
 pub use deletion_blockers::DeletionBlocker;
 pub use failure::FailureModel;
 
@@ -172,6 +172,10 @@ pub struct Workload<'a> {
     pub ready_staying: i64,
     /// The number of Ready pods before the drain.
     pub ready_before: i64,
+    /// The pods in `staying` that are starting. They prevent no outage, but are left afterwards.
+    pub starting: Vec<&'a Pod>,
+    /// The number of pods that are Ready, or are starting and needed. A loss is graded against it.
+    pub up_before: i64,
     /// The number of pods before the drain, Ready or not.
     pub pods_before: i64,
     /// Whether all of the workload's pods were read, so that the counts are complete.
@@ -186,6 +190,17 @@ impl Workload<'_> {
     /// Returns the name for use in a sentence, with the role if there is one.
     pub fn name(&self) -> String {
         crate::document::preflight::name_with_role(&self.key.name, self.role)
+    }
+
+    /// Returns whether no pod is Ready yet. Nothing then serves that could go down, so only the loss
+    /// of its starting pods counts.
+    pub(crate) const fn is_only_starting(&self) -> bool {
+        self.ready_before == 0
+    }
+
+    /// Returns the number of pods in `staying` that are Ready, or also starting.
+    pub(crate) fn count_staying(&self, counts_starting: bool) -> i64 {
+        self.ready_staying + if counts_starting { saturating_i64(self.starting.len()) } else { 0 }
     }
 
     /// Returns the number of counted pods that make up one replica.
@@ -214,9 +229,11 @@ pub struct Budget<'a> {
     pub unread: bool,
     /// The selected pods that are not candidates.
     pub others: Vec<BudgetPod<'a>>,
-    /// The names of the pods in `others` that are starting, or whose successors of the same name will.
-    /// They may become Ready soon, or never.
-    pub starting: Vec<&'a str>,
+    /// The selected pods that are starting, or whose successors of the same name will.
+    pub starting: Vec<&'a Pod>,
+    /// The selected pods on unreachable nodes that get a replacement when their toleration ends,
+    /// each with the seconds until then.
+    pub stranded: Vec<(&'a Pod, u32)>,
     /// The selected candidates.
     pub candidates: Vec<CandidateId>,
     /// The candidates whose replacements it may not wait for, because it does not expect them.
@@ -463,6 +480,7 @@ impl<'a> Model<'a> {
     pub(crate) fn count_serving(
         &self,
         workload: WorkloadId,
+        counts_starting: bool,
         is_up: impl Fn(CandidateId) -> bool,
     ) -> Option<i64> {
         let entry = &self.workloads[workload];
@@ -472,7 +490,8 @@ impl<'a> Model<'a> {
         let model = entry.model.as_ref()?;
         Some(model.count_serving(entry.role, |pod| match self.removable_candidate(pod) {
             Some(candidate) => is_up(candidate),
-            None => pod.is_ready() && self.baseline.is_kubelet_reachable(pod),
+            None if pod.is_ready() => self.baseline.is_kubelet_reachable(pod),
+            None => counts_starting && Readiness::of(self.snapshot, pod) == Readiness::Starting,
         }))
     }
 

@@ -33,7 +33,7 @@ use super::owners::readiness::NeverReady;
 use super::pod_templates::PodTemplates;
 use super::{
     Candidate, ComponentPods, Controller, DrainScope, Gaps, GateController, IdVec, PendingPod,
-    StartRequests, Workload, roles,
+    Readiness, StartRequests, Workload, roles,
 };
 
 /// The model pass that collects the controllers and workloads of the candidates.
@@ -89,6 +89,8 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             staying: Vec::new(),
             ready_staying: 0,
             ready_before: i64::from(is_bare_pod && candidate.pod.is_ready()),
+            starting: Vec::new(),
+            up_before: i64::from(is_bare_pod && candidate.readiness.is_up(true)),
             pods_before: i64::from(is_bare_pod),
             fully_read: true,
             controllers: Vec::new(),
@@ -218,14 +220,19 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
     /// Replaces the Ready pods of each workload with groups by those that serve.
     fn count_complete_groups(&mut self) {
         let scope = self.scope;
-        let is_up = |pod: &Pod| {
-            pod.is_ready()
-                && (scope.removable_candidate(pod).is_some()
-                    || scope.baseline.is_kubelet_reachable(pod))
+        let readiness = |pod: &Pod| match scope.removable_candidate(pod) {
+            Some(id) => scope.candidates[id].readiness,
+            None if !scope.baseline.is_kubelet_reachable(pod) => Readiness::Unready,
+            None => Readiness::of(scope.snapshot, pod),
         };
         for workload in self.workloads.iter_mut().filter(|workload| workload.has_groups) {
             if let Some(model) = &workload.model {
-                workload.ready_before = model.count_serving(workload.role, is_up);
+                [workload.ready_before, workload.up_before] =
+                    [false, true].map(|counts_starting| {
+                        model.count_serving(workload.role, |pod| {
+                            readiness(pod).is_up(counts_starting)
+                        })
+                    });
             }
         }
     }
@@ -386,7 +393,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
                 template.map_or(&*pod.spec, |template| template.spec),
             ),
             preempts: pod.spec.preemption_policy.as_deref() != Some("Never"),
-            becomes_ready: pod.is_ready(),
+            becomes_ready: pod.is_ready() || self.scope.candidates[candidate].readiness.is_up(true),
             never_ready: if assumed || template.is_none() { None } else { failing.clone() },
             doubt: None,
             gate_setters: Vec::new(),
@@ -647,24 +654,35 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
                 let candidate = self.scope.candidate_of(pod);
                 let controller =
                     candidate.and_then(|candidate| self.owned[candidate]).or(controller);
+                let leaving = candidate.map(|id| &self.scope.candidates[id]);
+                let leaving = leaving.filter(|candidate| self.scope.may_be_removed(candidate));
+                let readiness = match leaving {
+                    Some(candidate) => candidate.readiness,
+                    None if !self.scope.baseline.is_kubelet_reachable(pod) => Readiness::Unready,
+                    None if ready => Readiness::Ready,
+                    None => Readiness::of(self.scope.snapshot, pod),
+                };
                 if let Some(controller) = controller {
                     self.controllers[controller].active += 1;
-                    self.controllers[controller].becomes_ready |= ready;
+                    self.controllers[controller].becomes_ready |= ready || readiness.is_up(true);
                 }
-                let leaves = candidate.is_some_and(|candidate| {
-                    self.scope.may_be_removed(&self.scope.candidates[candidate])
-                });
-                let ready = ready && (leaves || self.scope.baseline.is_kubelet_reachable(pod));
                 let entry = &mut self.workloads[workload];
                 entry.pods_before += 1;
-                entry.ready_before += i64::from(ready);
+                entry.ready_before += i64::from(readiness.is_up(false));
+                entry.up_before += i64::from(readiness.is_up(true));
                 if !bound && let Some(controller) = controller {
                     self.waiting.add(PendingPod { pod, index, controller });
-                } else if !leaves {
+                } else if leaving.is_none() {
                     entry.staying.push(pod);
-                    entry.ready_staying += i64::from(ready);
+                    entry.ready_staying += i64::from(readiness.is_up(false));
+                    entry.starting.extend((readiness == Readiness::Starting).then_some(pod));
                 }
             }
+        }
+        // The extra pod of a rollout only takes the place of an old one.
+        for workload in self.workloads.iter_mut() {
+            let needed = workload.desired.unwrap_or(i64::MAX).max(workload.ready_before);
+            workload.up_before = workload.up_before.min(needed);
         }
         for controller in self.controllers.iter_mut() {
             let workload = &self.workloads[controller.workload];

@@ -5,7 +5,7 @@ use crate::kubernetes::disruption::BudgetPod;
 use crate::kubernetes::eviction::{self, Allowance};
 
 use super::super::ids::{BackendId, BudgetId, IdVec, WorkloadId};
-use super::super::model::{Budget, Model, saturating_i64, to_budget_pod};
+use super::super::model::{Budget, Model, Workload, saturating_i64, to_budget_pod};
 use super::{MinCount, PodFate, ReplacementStage, RunState, SimulatedPod};
 
 /// The numbers of a PDB's pods in each stage. Its status changes only together with them.
@@ -39,11 +39,15 @@ impl<'a> RunState<'a> {
     /// Returns two Ready counts per workload: one with all Ready replacements, and one with only
     /// those that were certainly Ready in time.
     pub(super) fn ready_by_workload(&self, model: &Model<'a>) -> IdVec<WorkloadId, (i64, i64)> {
-        let mut ready =
-            model.workloads.map(|workload| (workload.ready_staying, workload.ready_staying));
+        let counts_starting =
+            |workload: &Workload<'_>| self.have_pods_started || workload.is_only_starting();
+        let mut ready = model.workloads.map(|workload| {
+            let staying = workload.count_staying(counts_starting(workload));
+            (staying, staying)
+        });
         for (candidate, fate) in model.candidates.iter().zip(&self.fates) {
             if let Some(workload) = candidate.workload.filter(|_| fate.is_in_place())
-                && candidate.pod.is_ready()
+                && candidate.readiness.is_up(counts_starting(&model.workloads[workload]))
                 && !candidate.pod.metadata.is_terminating()
             {
                 ready[workload].0 += 1;
@@ -57,10 +61,11 @@ impl<'a> RunState<'a> {
             workload.0 += 1;
             workload.1 += i64::from(replacement.certainly_ready);
         }
-        for (workload, _) in model.workloads.with_ids().filter(|(_, workload)| workload.has_groups)
+        for (workload, entry) in
+            model.workloads.with_ids().filter(|(_, workload)| workload.has_groups)
         {
             let count = |only_certain: bool| {
-                self.count_serving(model, workload, |new| {
+                self.count_serving(model, workload, counts_starting(entry), |new| {
                     self.is_ready(model, new) && (new.certainly_ready || !only_certain)
                 })
             };
@@ -75,14 +80,15 @@ impl<'a> RunState<'a> {
         &self,
         model: &Model<'a>,
         workload: WorkloadId,
+        counts_starting: bool,
         is_back: impl Fn(&SimulatedPod) -> bool,
     ) -> Option<i64> {
-        model.count_serving(workload, |id| {
+        model.count_serving(workload, counts_starting, |id| {
             let candidate = &model.candidates[id];
             // The pods of a failed node stop serving before they are deleted.
             let has_failed = model.failure.is_some() && !candidate.is_victim;
             if self.fates[id].is_in_place() && !has_failed {
-                return candidate.pod.is_ready();
+                return candidate.readiness.is_up(counts_starting);
             }
             let mut replacements =
                 candidate.workload.iter().flat_map(|own| self.replacements.of_workload(*own));
@@ -191,10 +197,16 @@ impl<'a> RunState<'a> {
             return budget.initial;
         }
         let mut pods = budget.others.clone();
+        if self.have_pods_started {
+            for pod in &mut pods {
+                pod.healthy |= budget.starting.iter().any(|it| it.metadata.name == pod.name);
+            }
+        }
         for candidate in &budget.candidates {
             let entry = &model.candidates[*candidate];
             let mut pod = to_budget_pod(entry.pod);
-            pod.healthy &= !entry.is_victim || model.baseline.is_kubelet_reachable(entry.pod);
+            pod.healthy = entry.readiness.is_up(self.have_pods_started)
+                && !entry.pod.metadata.is_terminating();
             match self.fates[*candidate] {
                 PodFate::Gone(_) => {}
                 PodFate::Terminating(_) => pods.push(BudgetPod { healthy: false, ..pod }),
@@ -203,10 +215,9 @@ impl<'a> RunState<'a> {
         }
         // A pod in `status.disruptedPods` counts as healthy again after two minutes if it has not
         // been deleted (`buildDisruptedPodMap`).
-        for pod in &mut pods {
-            match self.third_parties_cooperate {
-                true => pod.healthy |= budget.starting.contains(&pod.name),
-                false => pod.healthy &= !budget.budget.status.disrupted_pods.contains_key(pod.name),
+        if !self.third_parties_cooperate {
+            for pod in &mut pods {
+                pod.healthy &= !budget.budget.status.disrupted_pods.contains_key(pod.name);
             }
         }
         let created = replacements.iter().filter_map(|replacement| {

@@ -12,7 +12,7 @@ mod owners;
 mod replacements;
 mod serving;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use counts::BudgetProgress;
 pub(crate) use replacements::Replacements;
@@ -27,7 +27,7 @@ use super::failure::Timeline;
 use super::ids::{
     BackendId, BudgetId, CandidateId, ControllerId, IdVec, ReplacementId, WaitingId, WorkloadId,
 };
-use super::model::Model;
+use super::model::{Candidate, Model};
 
 /// The state of a candidate pod. The number is the round of its removal, starting at 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -168,6 +168,23 @@ pub enum TerminationGrace {
     UntilBound,
 }
 
+/// The time for which a PDB holds up a drain, although nothing has to be done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Wait {
+    pub cause: WaitCause,
+    /// It is 0 if no pod shows how long a start takes.
+    pub seconds: u32,
+    /// Whether the drainer gives up before the end.
+    pub is_too_long: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum WaitCause {
+    StartingPod,
+    /// The pods of an unreachable node are replaced when their toleration ends.
+    Toleration,
+}
+
 /// The simulated cluster at one point in a run.
 #[derive(Clone, Debug)]
 pub struct RunState<'a> {
@@ -213,6 +230,9 @@ pub struct RunState<'a> {
     pub retries_restarted_pods: bool,
     /// Candidates whose eviction was rejected at first, but whose operator then unblocked them.
     pub unblocked_by_operator: BTreeSet<CandidateId>,
+    /// Whether the pods that were starting before the drain are Ready by now.
+    pub have_pods_started: bool,
+    pub waits: BTreeMap<BudgetId, Wait>,
     /// The timing of a node failure. Empty in a drain.
     pub timeline: Timeline<'a>,
 }
@@ -242,6 +262,8 @@ impl PartialEq for RunState<'_> {
             new_templates_fail,
             retries_restarted_pods,
             unblocked_by_operator,
+            have_pods_started,
+            waits,
             timeline: _,
         } = self;
         *drain_position == other.drain_position
@@ -262,6 +284,8 @@ impl PartialEq for RunState<'_> {
             && *new_templates_fail == other.new_templates_fail
             && *retries_restarted_pods == other.retries_restarted_pods
             && *unblocked_by_operator == other.unblocked_by_operator
+            && *have_pods_started == other.have_pods_started
+            && *waits == other.waits
     }
 }
 
@@ -306,7 +330,13 @@ impl<'a> RunState<'a> {
             allowances: IdVec::default(),
             budget_progress: IdVec::default(),
             has_deferred_retries: false,
-            workload_lows: model.workloads.map(|workload| low(workload.ready_before)),
+            workload_lows: model.workloads.map(|workload| {
+                low(if workload.is_only_starting() {
+                    workload.up_before
+                } else {
+                    workload.ready_before
+                })
+            }),
             backend_lows: model.backends.map(|backend| low(backend.initial_endpoints())),
             node_outcomes: Vec::new(),
             third_parties_cooperate,
@@ -319,6 +349,8 @@ impl<'a> RunState<'a> {
             new_templates_fail: false,
             retries_restarted_pods: false,
             unblocked_by_operator: BTreeSet::new(),
+            have_pods_started: false,
+            waits: BTreeMap::new(),
             timeline: Timeline::default(),
         };
         for (drain_position, cordon) in model.cordons.iter().enumerate() {
@@ -334,6 +366,11 @@ impl<'a> RunState<'a> {
     /// Marks the state as the result of a run that ignored the scheduler's scores.
     pub(crate) fn into_adversarial(self) -> Self {
         Self { adversarial: true, ..self }
+    }
+
+    /// Returns whether a candidate is Ready by now, if it is still in place.
+    pub(crate) fn is_candidate_ready(&self, candidate: &Candidate<'_>) -> bool {
+        candidate.pod.is_ready() || candidate.readiness.is_up(self.have_pods_started)
     }
 
     /// Returns whether a controller's new pods become Ready once they run.

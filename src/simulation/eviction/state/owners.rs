@@ -272,6 +272,7 @@ impl<'a> RunState<'a> {
             .staying
             .iter()
             .filter(|pod| below(pod) && pod.is_ready() && model.baseline.is_kubelet_reachable(pod))
+            .chain(workload.starting.iter().filter(|pod| below(pod)))
             .count();
         let replacements = self.replacements.of_workload(index).map(|(_, pod)| pod);
         let candidates = model
@@ -283,7 +284,7 @@ impl<'a> RunState<'a> {
                     let pod = model.candidates[*other].pod;
                     model.may_be_removed(&model.candidates[*other])
                         && !self.placement.node(model.candidates[*other].node).has_failed()
-                        && pod.is_ready()
+                        && model.candidates[*other].readiness.is_up(true)
                         && !pod.metadata.is_terminating()
                 }
                 _ => replacements.clone().any(|replacement| {
