@@ -156,7 +156,7 @@ pub(super) fn pods_on_missing_nodes(objects: &Listings) -> Vec<Pod> {
 
 /// Returns the kinds that are absent from the files although objects refer to them, through an
 /// owner reference, a mounted PVC or the status of a PDB.
-pub(super) fn missing_kinds(objects: &Listings) -> BTreeSet<Kind> {
+pub(super) fn missing_kinds(objects: &Listings, is_saved: bool) -> BTreeSet<Kind> {
     let absent = |kind: &Kind| !kind.is_supplementary() && !objects.covered(*kind, &Scope::Cluster);
     let absent: BTreeSet<Kind> = Kind::ALL.iter().copied().filter(absent).collect();
     let mut references: BTreeMap<Kind, HashSet<(&str, &str)>> = BTreeMap::new();
@@ -184,7 +184,7 @@ pub(super) fn missing_kinds(objects: &Listings) -> BTreeSet<Kind> {
             }
         }
     }
-    let thorough = is_thorough(objects, &references);
+    let thorough = is_thorough(objects, &references, is_saved);
     let missing = references
         .into_iter()
         .filter(|(kind, names)| !thorough || *kind == Kind::DaemonSet && names.len() > 1);
@@ -209,15 +209,23 @@ fn only_terminating_pods_have_owners(objects: &Listings) -> bool {
 /// controller kind, refer to at most one controller, or have controllers only on terminating pods.
 /// A cluster with real kubelets never qualifies: it has too many workloads for a whole kind to
 /// vanish while its pods run.
-fn is_thorough(objects: &Listings, references: &BTreeMap<Kind, HashSet<(&str, &str)>>) -> bool {
+fn is_thorough(
+    objects: &Listings,
+    references: &BTreeMap<Kind, HashSet<(&str, &str)>>,
+    is_saved: bool,
+) -> bool {
     let controllers = [Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
     let referenced: usize =
         controllers.iter().filter_map(|kind| references.get(kind)).map(HashSet::len).sum();
+    // A snapshot also lists as read what `--complete` has only declared to be empty.
+    let was_captured = |kind: &Kind| {
+        if is_saved { objects.count(*kind) > 0 } else { objects.was_attempted(*kind) }
+    };
     objects.was_attempted(Kind::PriorityClass)
         && !has_kubelets(objects)
         && (referenced < 2
             || only_terminating_pods_have_owners(objects)
-            || controllers.iter().any(|kind| objects.was_attempted(*kind)))
+            || controllers.iter().any(was_captured))
 }
 
 #[cfg(test)]
@@ -231,7 +239,7 @@ mod tests {
         let pod = serde_json::json!({"metadata": {"name": "web-5d-1", "namespace": "app",
                 "labels": labels, "ownerReferences": owner}});
         objects.insert(Kind::Pod, pod).unwrap();
-        missing_kinds(&objects)
+        missing_kinds(&objects, false)
     }
 
     #[test]
@@ -256,7 +264,7 @@ mod tests {
             let pod = serde_json::json!({"metadata": {"name": set, "ownerReferences": owner}});
             objects.insert(Kind::Pod, pod).unwrap();
         }
-        missing_kinds(&objects)
+        missing_kinds(&objects, false)
     }
 
     #[test]

@@ -229,6 +229,7 @@ fn read_with_limits(
         true => Vec::new(),
         false => captures::nodes_from_pods(&snapshot.objects),
     };
+    let is_saved = saved.is_some();
     if let Some(frame) = saved {
         frame.apply_to(&mut snapshot);
     }
@@ -242,7 +243,7 @@ fn read_with_limits(
             contradictions::check_pods(&snapshot.objects).err().map(with_inputs);
         snapshot.complete = snapshot.contradiction.is_none();
     }
-    let mut known_to_exist = contradictions::missing_kinds(&snapshot.objects);
+    let mut known_to_exist = contradictions::missing_kinds(&snapshot.objects, is_saved);
     known_to_exist.extend((!placeholder_nodes.is_empty()).then_some(Kind::Node));
     evidence.record_absent_kinds(&mut snapshot, &known_to_exist);
     if from_kubectl && let Some(assumed) = evidence.assume_no_other_pdbs(&snapshot) {
