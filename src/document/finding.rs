@@ -153,6 +153,9 @@ pub struct Remedy {
     /// When to apply the remedy.
     #[serde(skip)]
     pub timing: RemedyTiming,
+    /// Whether the problem ends by itself, once a pod has started.
+    #[serde(skip)]
+    pub is_wait: bool,
     /// An alternative that avoids the problem but has no command, such as adding a node.
     #[serde(skip)]
     pub alternative: Option<String>,
@@ -175,6 +178,11 @@ impl Remedy {
     /// Creates a remedy for something that is already broken.
     pub(crate) fn repair(text: impl Into<String>) -> Self {
         Self { text: text.into(), timing: RemedyTiming::First, ..Self::default() }
+    }
+
+    /// Creates the advice to wait for a pod that is starting.
+    pub(crate) fn wait(text: impl Into<String>) -> Self {
+        Self { is_wait: true, ..Self::repair(text) }
     }
 
     /// Returns the start of a to-do that puts this repair before other steps.

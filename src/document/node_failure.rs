@@ -155,8 +155,11 @@ pub struct WorkloadRecovery {
     /// The role within a model, such as `decode`; absent if the workload has no roles.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub role: Option<String>,
-    /// The count before the failure.
+    /// The count before the failure, with the pods that are starting.
     pub before: i64,
+    /// How many of those are starting. Absent if none is.
+    #[serde(skip_serializing_if = "super::preflight::is_zero")]
+    pub starting: i64,
     /// The count at the worst moment.
     pub lowest: i64,
     /// The count in the end, without the emergency steps.

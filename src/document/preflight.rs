@@ -6,6 +6,7 @@ mod losses;
 pub use evictions::{
     EvictionRow, NodeReason, OwnerInfo, PodAction, ReplacementInfo, ReplacementOutcome,
 };
+pub(crate) use losses::is_zero;
 pub(crate) use losses::name_with_role;
 pub use losses::{OutageImpact, ReadyCounts, WorkloadLoss};
 

@@ -338,6 +338,7 @@ mod tests {
     /// Builds the loss of a two-replica StatefulSet that has `ready` pods after the uncordon.
     fn stateful_set_loss(name: &str, ready: i64) -> WorkloadLoss {
         WorkloadLoss {
+            starting: 0,
             role: None,
             quorum_loss: None,
             has_groups: false,

@@ -54,7 +54,11 @@ pub(super) fn listing(doc: &DrainPreflight, wide: bool) -> Listing {
         }
         // The losses also cover the other states in which the drain may start. With unread
         // data they are only one extreme, and so are not shown.
-        let of_loss = row.loss.map(|loss| ReadyCounts { lowest: loss.lowest, before: loss.before });
+        let of_loss = row.loss.map(|loss| ReadyCounts {
+            lowest: loss.lowest,
+            before: loss.before,
+            starting: loss.starting,
+        });
         let ready = of_loss
             .into_iter()
             .chain(doc.ready_counts.get(key).copied())
@@ -75,10 +79,7 @@ pub(super) fn listing(doc: &DrainPreflight, wide: bool) -> Listing {
         }
         let cells = vec![
             name.tinted(severity.map(Tint::for_severity)),
-            Cell::new(ready.map_or_else(
-                || "-".to_owned(),
-                |ready| format!("{} -> {}", ready.before, ready.lowest),
-            )),
+            Cell::new(ready.map_or_else(|| "-".to_owned(), |ready| ready.to_string())),
             Cell::new(length),
         ];
         let verdict = severity.map(Severity::verdict).or(is_known.then_some(Verdict::Safe));

@@ -9,6 +9,7 @@ use crate::document::node_failure::{
 use crate::document::phrasing::{
     self, MAX_LISTED_NAMES, abbreviated_list, pluralize, singular_or_plural,
 };
+use crate::document::preflight::ReadyCounts;
 use crate::document::risk::Cause;
 use crate::document::risk::Risk;
 use crate::document::seconds::DurationRange;
@@ -206,9 +207,10 @@ fn workload_table(doc: &NodeFailure, wide: bool) -> Table {
         // The block of its risk has the other causes.
         let is_usual = row.cause == RecoveryCause::Toleration || row.stays_down();
         let role = row.role.as_ref().map(|role| format!(" ({role})")).unwrap_or_default();
+        let ready = ReadyCounts { lowest: row.lowest, before: row.before, starting: row.starting };
         let cells = vec![
             Cell::namespaced(&row.namespace, &format!("{}{role}", row.name), wide),
-            Cell::new(format!("{} -> {}", row.before, row.lowest)).tinted(tint),
+            Cell::new(ready.to_string()).tinted(tint),
             Cell::new(describe_recovery(row, &doc.nodes)),
             Cell::new(if wide || row.goes_down() && !is_usual { &row.why } else { "-" }),
         ];

@@ -6,7 +6,7 @@ cases:
   the drain waits for the new pod and finishes:
     {ask: [n1], verdict: safe, outcome: finishes, exit: 0, absent: [pdb-blocks-drain], document: {/evictions/0/action: evict}}
   the drain may hang if a pod of the PDB is still in ContainerCreating:
-    {ask: [n3], verdict: at-risk, outcome: hangs, exit: 1, findings: [pdb-blocks-drain: at-risk], document: {/drain/certainty: possible}}
+    {ask: [n3], verdict: at-risk, outcome: finishes, exit: 1, findings: [pdb-delays-drain: at-risk], document: {/drain/certainty: possible}}
 ---
 apiVersion: v1
 kind: Pod

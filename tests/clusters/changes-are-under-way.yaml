@@ -52,9 +52,10 @@ cases:
     ask: [n1, --pod-selector, app=ingester]
     verdict: at-risk
     exit: 1
-    outcome: hangs
-    findings: [pdb-blocks-drain: at-risk]
-    shows: [wait until all pods of ingester are Ready]
+    outcome: finishes
+    findings: [pdb-delays-drain: at-risk]
+    absent: [quorum-lost]
+    shows: [wait until ingester-1 is Ready]
   the audit only waits:
     ask: [audit]
     verdict: at-risk
@@ -76,5 +77,5 @@ cases:
     verdict: at-risk
     exit: 1
     findings: [quorum-lost]
-    shows: [only 2 of its pods are Ready now, get all pods of ingester Ready]
+    shows: [only 2 of its pods are Ready now, wait until the starting pods of ingester are Ready]
     hides: [spread the pods]

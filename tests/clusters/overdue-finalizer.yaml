@@ -19,6 +19,6 @@ run:
       - {metadata: {deletionTimestamp: '2026-03-02T09:59:57Z'}}
 cases:
   a known finalizer is stuck after hours:
-    {ask: [stuck, g1], verdict: at-risk, exit: 0, findings: [stuck-terminating], shows: [train-0, and run it again, kueue.x-k8s.io/managed]}
+    {ask: [stuck, g1], verdict: unsafe, exit: 0, findings: [stuck-terminating], shows: [train-0, and run it again, kueue.x-k8s.io/managed]}
   it is not stuck after seconds:
     {ask: [stuck, g2], verdict: safe, exit: 0}

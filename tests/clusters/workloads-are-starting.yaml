@@ -1,31 +1,40 @@
-# A starting pod raises no alarm, so a safe answer says that it does not count the loss of that pod.
-nodes: [n1, n2, n3]
+# The loss of a starting pod is graded like that of a Ready one, but it keeps no workload up.
+nodes: [n1, n2, n3, n4, n5, n6, n7]
 allNodes: {object: {status: {conditions: [{type: Ready, status: 'True', lastHeartbeatTime: '2026-03-02T10:00:00Z'}]}}}
+nodeFields: {n4: {allocatable: {nvidia.com/gpu: '1'}}}
 run:
   store/db:
     on: [n1]
     kind: StatefulSet
     object: {metadata: {creationTimestamp: '2026-03-02T07:00:00Z'}, status: {replicas: 1}}
-    pod: {status: {startTime: '2026-03-02T09:59:00Z', conditions: [{type: Ready, status: 'False', lastTransitionTime: '2026-03-02T09:59:00Z'}]}}
+    pod: &starting {status: {startTime: '2026-03-02T09:59:00Z', conditions: [{type: Ready, status: 'False', lastTransitionTime: '2026-03-02T09:59:00Z'}]}}
   stuck/web:
     on: [n2]
     pod: {status: {startTime: '2026-03-02T08:00:00Z', conditions: [{type: Ready, status: 'False', lastTransitionTime: '2026-03-02T08:00:00Z'}]}}
+  models/llm:
+    on: [n4]
+    requests: {nvidia.com/gpu: '1'}
+    pod: {status: {startTime: '2026-03-02T09:40:00Z', conditions: [{type: Ready, status: 'False', lastTransitionTime: '2026-03-02T09:40:00Z'}]}}
+  shop/cart: {on: [n5, n3], each: [{}, *starting]}
+  shop/api: {on: [n6, n3, n2, n2], each: [{}, *starting]}
+  jobs/worker:
+    on: [n7]
+    object: {spec: {strategy: {type: Recreate}}}
+    replicaSet: {spec: {replicas: 0}}
+    pod: {metadata: {deletionTimestamp: '2026-03-02T10:00:15Z'}}
+  vote/etcd: {on: [n7, n3, n4], kind: StatefulSet, each: [{}, *starting]}
 cases:
-  a failure names it:
-    {ask: [node-failure, n1], verdict: safe, exit: 0, shows: [store/db is still starting], document: {/stillStarting: [store/db]}}
-  a drain names it: {ask: [n1], verdict: safe, outcome: finishes, exit: 0, shows: [store/db is still starting]}
-  the failure of each node names it: {ask: [node-failure, --each], verdict: safe, exit: 0, shows: [store/db is still starting]}
-  the drain of each node names it: {ask: [--each], verdict: safe, exit: 0, shows: [store/db is still starting]}
-  the run of a drainer names it: {ask: [n1, --by, kured], verdict: safe, outcome: finishes, exit: 0, shows: [store/db is still starting]}
-  a plan names it: {ask: [drain-plan, n1], verdict: safe, exit: 0, shows: [store/db is still starting]}
-  an audit names it: {ask: [audit, -n, store], verdict: safe, exit: 0, shows: [store/db is still starting]}
-  another node is not concerned: {ask: [node-failure, n3], verdict: safe, exit: 0, hides: [still starting]}
-  a stuck pod is not starting: {ask: [node-failure, n2], verdict: safe, exit: 0, hides: [still starting]}
-  the note about its replacement advises waiting:
-    ask: [n1]
-    verdict: safe
-    outcome: finishes
-    exit: 0
-    document:
-      /findings/0/message: db is still starting, so it is not known yet whether its replacement becomes Ready
-      /findings/0/remedy/text: wait until it is Ready
+  a workload between its old and its new pod needs its node:
+    {ask: [node-failure, n7], verdict: at-risk, exit: 1, findings: [failure-stays-down, quorum-lost], shows: [wait until worker is Ready again], hides: [spread the pods]}
+  a member that is starting dies with its node:
+    {ask: [node-failure, n1], verdict: unsafe, exit: 1, findings: [failure-stays-down], shows: [1 starting -> 0], document: {/stillStarting: [store/db]}}
+  its drain is an outage: {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica], absent: [replica-never-ready]}
+  a plan counts it: {ask: [drain-plan, n1], verdict: at-risk, exit: 1, document: {/stillStarting: [store/db]}}
+  an audit counts it: {ask: [audit, -n, store], verdict: unsafe, exit: 1, findings: [failure-stays-down], absent: [workload-down]}
+  a model that is loading has no other node: {ask: [n4], verdict: unsafe, outcome: finishes, exit: 1, findings: [gpu-capacity-short]}
+  a model that has been loading for 20 minutes is not down:
+    {ask: [audit, -n, models], verdict: unsafe, exit: 1, findings: [failure-stays-down], absent: [workload-down]}
+  a starting pod prevents no outage, but a wait does:
+    {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica], shows: [wait until cart-1-1 is Ready, 1 and 1 starting -> 0]}
+  two Ready pods stay beside a starting one: {ask: [n6], verdict: safe, outcome: finishes, exit: 0}
+  a stuck pod is not starting: {ask: [node-failure, n2], verdict: safe, exit: 0}

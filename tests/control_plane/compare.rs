@@ -94,6 +94,11 @@ pub fn check_codes(required: &[String], absent: &[String], document: &Value) -> 
 /// Returns every prediction in the document that the real drain contradicts.
 pub fn compare(document: &Value, reality: &Reality) -> Vec<String> {
     let mut problems = Vec::new();
+    // The harness takes a drain that waits for minutes as hanging. `writes/waits.rs` awaits the end.
+    if document["drain"]["waitSeconds"].as_u64() > Some(60) && reality.outcome == "hangs" {
+        check_false_safe(document, reality, &mut problems);
+        return problems;
+    }
     compare_outcomes(document, reality, &mut problems);
     let as_predicted = document["drain"]["certainty"] == "certain"
         && (document["drain"]["outcome"] == reality.outcome

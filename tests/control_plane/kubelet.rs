@@ -769,6 +769,11 @@ fn pod_status(
                 PodStage::Done => {
                     json!({"terminated": {"exitCode": exit, "reason": if failed { "Error" } else { "Completed" }, "finishedAt": time}})
                 }
+                // Nothing else tells such a pod from one that is still starting.
+                _ if annotation_flag(pod, "never-ready") => {
+                    let earlier = jiff::Timestamp::now() - Duration::from_mins(1);
+                    json!({"running": {"startedAt": format!("{earlier:.0}")}})
+                }
                 _ => json!({"running": {"startedAt": time}}),
             };
             let last = if crashing { crash } else { json!({}) };

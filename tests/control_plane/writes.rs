@@ -15,6 +15,7 @@ mod resumes;
 mod returns;
 mod scene;
 mod scripts;
+mod waits;
 
 use std::path::Path;
 
@@ -37,6 +38,7 @@ fn scenarios() -> impl Iterator<Item = &'static Scenario> {
         .iter()
         .chain(scripts::SCENARIOS)
         .chain(data::SCENARIOS)
+        .chain(waits::SCENARIOS)
         .chain(drills::SCENARIOS)
         .chain(nights::SCENARIOS)
         .chain(connections::SCENARIOS)

@@ -45,6 +45,7 @@ mod style;
 mod suggestions;
 #[path = "../support/switches.rs"]
 mod switches;
+mod timeline;
 #[path = "../support/unread.rs"]
 mod unread;
 mod variants;
@@ -77,6 +78,7 @@ fn main() {
     trials.extend(grading::trials());
     trials.extend(obstacles::trials());
     trials.extend(incidents::trials(extent));
+    trials.extend(timeline::trials());
     trials.extend(snapshots::trials());
     trials.extend(withheld::trials(extent));
     trials.extend(seeded_trials(extent));

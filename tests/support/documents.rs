@@ -190,6 +190,7 @@ fn document(outcome: DrainOutcome, why: &str) -> DrainPreflight {
         flags: strings(&["--ignore-daemonsets", "--delete-emptydir-data"]),
 
         drain: DrainResult {
+            wait_seconds: None,
             outcome,
             certainty: Certainty::Certain,
             why: why.into(),

@@ -22,7 +22,11 @@ fn lowest_ready(trace: &Trace<'_>, index: WorkloadId) -> i64 {
 pub(super) fn ready_counts(trace: &Trace<'_>) -> BTreeMap<WorkloadKey, ReadyCounts> {
     let mut all = BTreeMap::new();
     for (index, entry) in trace.model.workloads.with_ids().filter(|(_, entry)| entry.fully_read) {
-        let counts = ReadyCounts { lowest: lowest_ready(trace, index), before: entry.up_before };
+        let counts = ReadyCounts {
+            lowest: lowest_ready(trace, index),
+            before: entry.up_before,
+            starting: entry.count_starting(),
+        };
         let known = all.entry(entry.key.clone()).or_insert(counts);
         *known = counts.min(*known);
     }
@@ -74,6 +78,7 @@ pub(crate) fn workload_losses(context: &CheckContext<'_>) -> Vec<WorkloadLoss> {
             quorum_loss,
             has_groups: entry.has_groups,
             before: entry.up_before,
+            starting: entry.count_starting(),
             desired,
             lowest,
             always_down: trace.final_states.iter().all(|end| end.workload_lows[index].certain == 0),

@@ -9,11 +9,13 @@ use crate::document::codes::Code;
 use crate::document::drained_by::NODE_PLACEHOLDER;
 use crate::document::finding::{Advice, Remedy, Severity};
 use crate::document::fix::script_of;
+use crate::document::phrasing::describe_nodes;
 use crate::document::phrasing::{abbreviated_sentence_list, capitalize};
 use crate::document::script::Script;
 use crate::document::statement::Statement;
 use crate::fixes::{lasting, repair};
 use crate::kubernetes::accelerators::is_accelerator;
+use crate::kubernetes::crash_loops;
 use crate::kubernetes::health;
 use crate::kubernetes::scheduling::{Constraint, NodeSet, Obstacle, Rejection};
 use crate::kubernetes::workloads::{Owner, WorkloadKey, stateful_set};
@@ -58,6 +60,17 @@ pub(super) fn not_running_issue(
     let names =
         |nodes: &NodeSet| abbreviated_sentence_list(&Vec::from_iter(nodes.iter().map(name)), 2);
     let all = names(&reasons.values().flat_map(NodeSet::iter).collect());
+    let mut crashing = Vec::from_iter(reasons.values().flat_map(NodeSet::iter).map(name));
+    crashing.retain(|node| crash_loops::hit_whole_node(context.snapshot, node));
+    let remedy = if crashing.is_empty() {
+        Remedy::new(format!(
+            "fix that on {all}, or keep {} away from there. Then check again",
+            entry.key.name
+        ))
+    } else {
+        Remedy::repair(format!("cordon {}", describe_nodes(&crashing)))
+            .with_command(context.kubectl.script(repair::cordon(&crashing)))
+    };
     let reasons: Vec<(String, &str)> =
         reasons.iter().map(|(why, nodes)| (names(nodes), *why)).collect();
     let is_risk = model
@@ -76,11 +89,7 @@ pub(super) fn not_running_issue(
         min_severity: if is_risk { Severity::AtRisk } else { Severity::Info },
         message: remaining::describe_loss(context.trace, index, entry, frequency, &where_and_why),
         evidence: reasons.iter().map(|(nodes, why)| format!("{nodes}: {why}")).collect(),
-        remedy: Remedy::new(format!(
-            "fix that on {all}, or keep {} away from there. Then check again",
-            entry.key.name
-        ))
-        .into(),
+        remedy: remedy.into(),
     }
 }
 

@@ -11,6 +11,7 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::phrasing::{describe_nodes, singular_or_plural};
 use crate::document::seconds::DurationRange;
+use crate::document::statement::Statement;
 use crate::simulation::eviction::ids::BudgetId;
 use crate::simulation::eviction::state::{PodFate, Wait, WaitCause};
 use crate::simulation::eviction::trace::Trace;
@@ -38,12 +39,18 @@ fn finding(context: &CheckContext<'_>, id: BudgetId) -> Option<Finding> {
         .filter(|end| evicted.clone().all(|pod| end.fates[*pod] != PodFate::InPlace));
     let Wait { cause, seconds, .. } = *passed.filter_map(|end| end.waits.get(&id)).max()?;
 
-    let (certainty, message, consequence, remedy) = match cause {
+    let (name, threshold) = (&entry.budget.metadata.name, format_threshold(entry.budget));
+    let blocker = format!("PDB {name} ({threshold}) allows no eviction until then");
+    let (certainty, statement, consequence, remedy) = match cause {
         WaitCause::StartingPod => {
             let is = singular_or_plural(entry.starting.len(), "is", "are");
             (
                 Certainty::Possible,
-                format!("the drain waits for {}, which {is} starting", names(&entry.starting)),
+                Statement::new(format!(
+                    "the drain waits for {}, which {is} starting",
+                    names(&entry.starting)
+                ))
+                .because(blocker.clone()),
                 "the drain goes on by itself, and hangs only if that start fails",
                 remedy(context, &entry.starting),
             )
@@ -56,23 +63,21 @@ fn finding(context: &CheckContext<'_>, id: BudgetId) -> Option<Finding> {
             let time = DurationRange::exactly(seconds.max(1)).format_long();
             (
                 Certainty::Certain,
-                format!(
-                    "{nodes} {is} NotReady, so the drain waits {time}, until the pods there are replaced"
-                ),
+                Statement::new(format!(
+                    "the drain waits {time}, until the pods of {nodes} are replaced"
+                ))
+                .because(format!("{nodes} {is} NotReady, and {blocker}")),
                 "their toleration ends, and the drain goes on once the new pods are Ready",
                 Remedy::repair(format!("wait for that, or bring {nodes} back")),
             )
         }
     };
-    let (budget, node) = (entry.budget, model.node_of(&model.candidates[*evicted.next()?]));
-    let fact = format!(
-        "PDB {} ({}) allows no eviction until then",
-        budget.metadata.name,
-        format_threshold(budget)
-    );
+    let node = model.node_of(&model.candidates[*evicted.next()?]);
+    let message = statement.effect.clone();
     let finding =
-        budget_finding(budget, Code::PdbDelaysDrain, Severity::AtRisk, certainty, message);
-    Some(finding.on_node(node).with_fact(fact).with_consequence(consequence).with_remedy(remedy))
+        budget_finding(entry.budget, Code::PdbDelaysDrain, Severity::AtRisk, certainty, message);
+    let finding = finding.with_statement(statement).on_node(node).with_fact(blocker);
+    Some(finding.with_consequence(consequence).with_remedy(remedy))
 }
 
 fn names(pods: &[&Pod]) -> String {
@@ -85,5 +90,5 @@ pub(super) fn remedy(context: &CheckContext<'_>, pods: &[&Pod]) -> Remedy {
     let show = pods.first().map(|pod| {
         context.kubectl.read_only_script(["get", "pods", "-n", pod.key().0, "-o", "wide"])
     });
-    Remedy::repair(format!("wait until {} {is} Ready", names(pods))).with_command(show)
+    Remedy::wait(format!("wait until {} {is} Ready", names(pods))).with_command(show)
 }

@@ -486,7 +486,7 @@ fn describe_consequence(
     let during =
         if fewest == after { String::new() } else { format!(", {fewest} at the worst moment") };
     let counted = if entry.has_groups { "Ready pods in complete replicas" } else { "Ready pods" };
-    let starting = match entry.up_before - entry.ready_before {
+    let starting = match entry.count_starting() {
         0 => String::new(),
         count => format!(" and {count} starting"),
     };

@@ -34,7 +34,7 @@ pub(super) fn wait_for_peers(context: &FailureContext<'_>, key: &WorkloadKey) ->
         .filter(|pod| !context.nodes.iter().any(|node| pod.node() == Some(node.as_str())));
     let has_peer = elsewhere.any(|pod| is_starting(context.snapshot, pod));
     let step = format!("wait until the starting pods of {} are Ready, then check again", key.name);
-    has_peer.then(|| Remedy::new(step))
+    has_peer.then(|| Remedy { is_wait: true, ..Remedy::new(step) })
 }
 
 /// Advises the repair of the other nodes that would take a replacement if they were healthy.

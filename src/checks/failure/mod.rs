@@ -12,6 +12,7 @@ pub(crate) mod control_plane;
 pub(crate) mod current;
 mod dependencies;
 mod emergency;
+mod restarting;
 mod services;
 mod severity;
 mod unreplaced;
@@ -101,6 +102,7 @@ impl<'a> FailureContext<'a> {
         rows.iter_mut().for_each(|row| dependencies::adjust_row(&facts, &mut row.recovery));
         let mut findings = severity::findings(self, &rows, &facts);
         findings.extend(workloads::lost_data_findings(self));
+        findings.extend(restarting::findings(self));
         findings.extend(services::findings(self, &facts, accept));
         findings.extend(control_plane::findings(self));
         if self.trace.final_states.iter().any(|end| !end.replacements.is_empty()) {

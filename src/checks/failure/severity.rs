@@ -7,7 +7,7 @@ use crate::checks::impact::daemon_sets;
 use crate::checks::impact::event::Circumstances;
 use crate::checks::impact::workload::{self, Unavoidable, WorkloadImpact};
 use crate::checks::workload_ref;
-use crate::checks::{new_finding, object_ref};
+use crate::checks::{new_finding, object_ref, saturating_i64};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::WorkloadKind;
 use crate::document::accepted::AcceptRule;
@@ -343,7 +343,7 @@ fn to_finding(
     finding.stays_up = *lowest > 0;
     finding.harm = row.recovery.harm();
     if code == Code::QuorumLost {
-        return advise_on_quorum(finding, row);
+        return advise_on_quorum(context, finding, row);
     }
     let has_recovered = row.recovery.recovery == Recovery::Automatic;
     // A spread that keeps only some replacements Pending does not cause the outage.
@@ -357,10 +357,16 @@ fn to_finding(
 }
 
 /// The finding about the workload's loss has the other advice.
-fn advise_on_quorum(finding: Finding, row: &RecoveryRow) -> Finding {
+fn advise_on_quorum(context: &FailureContext<'_>, finding: Finding, row: &RecoveryRow) -> Finding {
     let WorkloadRecovery { name, before, lowest, .. } = &row.recovery;
     let finding = finding.with_consequence("if it needs a majority, it accepts no writes");
     let members = row.role.voters.unwrap_or(*before);
+    let starting = row.id.map_or(0, |id| context.model.workloads[id].starting.len());
+    if starting > 0 && lowest + saturating_i64(starting) > members / 2 {
+        let step = format!("wait until the starting pods of {name} are Ready, then check again");
+        let finding = finding.because("not all of its pods have started");
+        return finding.with_remedy(Remedy::wait(step));
+    }
     if row.role.loses_quorum(members, lowest + members - before) {
         let text = format!("spread the pods of {name} so that no majority of them fails together");
         return finding.with_remedy(Remedy::new(text));

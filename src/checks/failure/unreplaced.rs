@@ -102,6 +102,7 @@ fn row(
         name: key.name,
         role: None,
         before,
+        starting: 0,
         lowest: left,
         after: CountRange { least: left, most: if may_be_restored { before } else { left } },
         recovery: Recovery::NodeReturns,

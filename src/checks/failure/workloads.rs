@@ -186,6 +186,7 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
         name: workload.key.name.clone(),
         role: workload.role.map(str::to_owned),
         before,
+        starting: workload.count_starting(),
         lowest,
         after,
         recovery,

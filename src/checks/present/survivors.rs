@@ -122,7 +122,7 @@ fn report(key: &WorkloadKey, pod: &Pod, doubt: &Doubt<'_>, kubectl: &CommandBuil
             ))
             .with_fact("it has no probe, so it is Ready before it has loaded its model")
             .with_consequence("requests fail until it has")
-            .with_remedy(Remedy::new(format!(
+            .with_remedy(Remedy::wait(format!(
                 "wait until {} answers a request",
                 pod.metadata.name
             ))),

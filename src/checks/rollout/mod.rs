@@ -29,6 +29,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use crate::catalog::idle_pods;
 use crate::catalog::models::leader_worker_set;
 use crate::catalog::providers::ProviderIndex;
 use crate::checks::present::controllers;
@@ -219,7 +220,11 @@ pub(crate) fn all_workloads(
     request: &ViewOptions,
 ) -> (Vec<WorkloadKey>, Conclusion) {
     let mut gaps = BTreeSet::new();
-    let keys = workloads_in(snapshot, &Scope::Cluster, &mut gaps);
+    let mut keys = workloads_in(snapshot, &Scope::Cluster, &mut gaps);
+    let placeholders = snapshot.pods.cached_pods(idle_pods::is_placeholder);
+    let placeholders: BTreeSet<_> =
+        placeholders.filter_map(|pod| workloads::workload_key(snapshot, pod)).collect();
+    keys.retain(|key| !placeholders.contains(key));
     let about = object_ref("Cluster", "", "cluster");
     (keys, results::finalize_findings(Vec::new(), &gaps, &about, request))
 }

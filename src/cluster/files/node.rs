@@ -370,7 +370,8 @@ impl<'de> Deserializer<'de> for &'de SpannedValue {
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, TypeMismatch> {
         match self.data {
             ValueData::Object(_) => self.deserialize_any(visitor),
-            _ => Err(<TypeMismatch as de::Error>::invalid_type(Unexpected::Unit, &"a map").with_value(self)),
+            _ => Err(<TypeMismatch as de::Error>::invalid_type(Unexpected::Unit, &"a map")
+                .with_value(self)),
         }
     }
 

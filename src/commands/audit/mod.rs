@@ -125,9 +125,14 @@ impl ReadOnlyCommand for AuditArgs {
         self.downtime.max_downtime
     }
 
-    /// In any large cluster, applications break without a change that a gate could have stopped.
+    /// In any large cluster, applications break without a change that a gate could have stopped,
+    /// and some are always rolling out.
     fn never_new(audit: &Audit) -> Vec<&Finding> {
-        audit.findings.iter().filter(|finding| finding.is_isolated()).collect()
+        audit
+            .findings
+            .iter()
+            .filter(|finding| finding.is_isolated() || finding.remedy.is_wait)
+            .collect()
     }
 
     fn permissions(&self) -> Permissions {

@@ -1,5 +1,7 @@
 //! The Ready pods that a workload loses in a drain.
 
+use std::fmt;
+
 use super::CountRange;
 
 use std::cmp::Reverse;
@@ -50,8 +52,11 @@ pub struct WorkloadLoss {
     /// of complete replicas; absent otherwise.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_groups: bool,
-    /// Number of Ready pods before the drain.
+    /// Number of pods that are Ready or starting before the drain.
     pub before: i64,
+    /// How many of those are starting. Absent if none is.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub starting: i64,
     /// Desired number of pods.
     #[serde(skip)]
     pub desired: i64,
@@ -84,6 +89,23 @@ pub struct WorkloadLoss {
 pub struct ReadyCounts {
     pub lowest: i64,
     pub before: i64,
+    /// How many pods of `before` are only starting.
+    pub starting: i64,
+}
+
+impl fmt::Display for ReadyCounts {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { lowest, before, starting } = self;
+        match before - starting {
+            _ if *starting == 0 => write!(out, "{before} -> {lowest}"),
+            0 => write!(out, "{starting} starting -> {lowest}"),
+            ready => write!(out, "{ready} and {starting} starting -> {lowest}"),
+        }
+    }
+}
+
+pub(crate) const fn is_zero(count: &i64) -> bool {
+    *count == 0
 }
 
 /// Names a workload, or one of its roles, for use in a sentence.

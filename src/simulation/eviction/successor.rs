@@ -13,6 +13,7 @@ use crate::cluster::objects::{Condition, Job, Node, Pod, PodStatus, StringMap};
 use crate::cluster::shared::Shared;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::outcome::DrainOutcome;
+use crate::kubernetes::crash_loops;
 use crate::kubernetes::workloads::Owner;
 use crate::kubernetes::workloads::job::{self, FailureEffect};
 
@@ -195,6 +196,11 @@ fn changes_in(trace: &Trace<'_>, state: &RunState<'_>) -> SnapshotChanges {
         pod.status.phase = if node.is_empty() { "Pending" } else { "Running" }.to_owned().into();
         if ready {
             pod.status.conditions = is_ready.clone();
+            // A pod that is Ready only between its crashes gets a replacement that crashes, too.
+            let old = trace.model.baseline.pod(superseded);
+            if old.is_ready() && crash_loops::find(trace.model.snapshot, old).is_some() {
+                pod.status.container_statuses = old.status.container_statuses.clone();
+            }
         }
         pod.node_name = node.to_owned().into();
         changes.pods.push((superseded, pod));

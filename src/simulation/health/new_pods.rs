@@ -54,6 +54,15 @@ impl WorkloadPods<'_> {
             && clock::has_passed(self.snapshot, None, deadline.as_second()) == Some(false)
     }
 
+    /// Returns the stopping pod for which its controller waits before it creates any new one.
+    pub(crate) fn awaited_predecessor(&self) -> Option<&Pod> {
+        let is_recreated = self.deployment().is_some_and(|it| it.spec.strategy.kind == "Recreate");
+        let waits = self.desired > 0 && (is_recreated || self.stateful_set().is_some());
+        let are_stopping =
+            self.pods.iter().all(|pod| health::activity(self.snapshot, pod) == Activity::Stops);
+        self.pods.first().copied().filter(|_| waits && are_stopping)
+    }
+
     /// Returns a node that is still joining, and may then run its new Pending pod.
     pub(crate) fn awaited_node(&self) -> Option<&Node> {
         let Health::Starting(Progress::AwaitsNode(pod)) = self.health() else { return None };

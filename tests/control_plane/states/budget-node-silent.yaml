@@ -7,11 +7,11 @@ place:
 steps:
   - drain: {nodes: [n1]}
 expect:
-  verdict: unsafe
-  outcome: hangs
-  findings: [pdb-blocks-drain]
+  verdict: at-risk
+  outcome: finishes
+  findings: [pdb-delays-drain]
   absent: [node-not-responding]
-  happens: {gone: 0}
+  happens: {outcome: hangs, gone: 0}
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -198,6 +198,10 @@ impl Workload<'_> {
         self.ready_before == 0
     }
 
+    pub(crate) const fn count_starting(&self) -> i64 {
+        self.up_before - self.ready_before
+    }
+
     /// Returns the number of pods in `staying` that are Ready, or also starting.
     pub(crate) fn count_staying(&self, counts_starting: bool) -> i64 {
         self.ready_staying + if counts_starting { saturating_i64(self.starting.len()) } else { 0 }

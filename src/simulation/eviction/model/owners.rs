@@ -398,9 +398,9 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
             doubt: None,
             gate_setters: Vec::new(),
             template_untried: assumed && failing.is_some()
-                || self.pods_with_next_template(owner, pod).is_some_and(|same_revision| {
-                    same_revision.iter().all(|peer| is_starting(self.scope.snapshot, peer))
-                }),
+                || self
+                    .pods_with_next_template(owner, pod)
+                    .is_some_and(|same_revision| same_revision.is_empty()),
             ports: template
                 .map(|template| host_ports::bound_ports(template.spec))
                 .unwrap_or_default(),
@@ -615,6 +615,24 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         })
     }
 
+    /// Counts the pod of a StatefulSet that is stopping on another node as its starting successor.
+    fn add_returning_members(&mut self) {
+        let scope = self.scope;
+        for workload in self.workloads.iter_mut() {
+            let is_short = workload.desired > Some(workload.pods_before);
+            if workload.key.kind != WorkloadKind::StatefulSet || !is_short || workload.has_groups {
+                continue;
+            }
+            let set = WorkloadPods::find(scope.snapshot, &workload.key);
+            for pod in set.pods.iter().filter(|pod| set.is_being_replaced(pod)) {
+                if scope.candidate_of(pod).is_none() {
+                    workload.starting.push(pod);
+                    workload.up_before += 1;
+                }
+            }
+        }
+    }
+
     /// Counts each workload's pods, and collects those that stay or are waiting for a node.
     fn gather_workloads(&mut self) {
         let mut namespaces: BTreeMap<String, Vec<WorkloadId>> = BTreeMap::new();
@@ -679,6 +697,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
                 }
             }
         }
+        self.add_returning_members();
         // The extra pod of a rollout only takes the place of an old one.
         for workload in self.workloads.iter_mut() {
             let needed = workload.desired.unwrap_or(i64::MAX).max(workload.ready_before);
