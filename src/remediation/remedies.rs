@@ -47,6 +47,7 @@ pub fn write_remedies(findings: &mut Findings, risks: &[Risk], kubectl: &Command
             }
             None => repairs.get(&key).copied().unwrap_or(&finding.remedy).clone(),
         };
+        let remedy = Remedy { is_wait: finding.remedy.is_wait, ..remedy };
         Some(Advice { remedy, fix: fix.cloned().map(Box::new) })
     });
 }

@@ -1,4 +1,4 @@
-nodes: [n1, n2]
+nodes: [n1, n2, n3]
 allNodes: {object: {status: {conditions: [{type: Ready, status: 'True', lastHeartbeatTime: '2026-03-02T10:00:00Z'}]}}}
 run:
   room/headroom:
@@ -7,6 +7,7 @@ run:
     requests: &large {cpu: '10'}
     spec: {priority: -10, nodeSelector: {kubernetes.io/hostname: n1}}
     each: [{}, &pending {metadata: {creationTimestamp: '2026-03-02T08:00:00Z'}, status: {phase: Pending, conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, lastTransitionTime: '2026-03-02T08:00:00Z'}]}}]
+  room/web: {on: [n2, n3]}
   low/server: {on: [''], requests: &huge {cpu: '20'}, spec: {priority: -10}, pod: *pending}
   ml/tune: {on: [''], kind: Pod, owner: kubeflow.org/v1/PyTorchJob, requests: *huge, pod: *pending}
   vms/windows: {on: [''], kind: Pod, owner: kubevirt.io/v1/VirtualMachineInstance, requests: *huge, pod: *pending}
@@ -24,7 +25,7 @@ run:
       - metadata: {labels: {vault-active: 'false', vault-sealed: 'false'}}
         status: {conditions: [{type: Ready, status: 'False', lastTransitionTime: '2026-03-02T08:00:00Z'}]}
 cases:
-  a placeholder may wait: {ask: [audit, -n, room], verdict: safe, exit: 0}
+  a placeholder may wait: {ask: [audit, -n, room], verdict: safe, exit: 0, hides: [headroom]}
   and may be evicted: {ask: [n1], verdict: safe, outcome: finishes, exit: 0}
   a low priority makes no placeholder: {ask: [placement, -n, low], verdict: unsafe, exit: 0, findings: [workload-down]}
   a training run waits for its turn: {ask: [placement, -n, ml], verdict: safe, exit: 0}

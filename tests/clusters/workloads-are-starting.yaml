@@ -33,7 +33,7 @@ cases:
   an audit counts it: {ask: [audit, -n, store], verdict: unsafe, exit: 1, findings: [failure-stays-down], absent: [workload-down]}
   a model that is loading has no other node: {ask: [n4], verdict: unsafe, outcome: finishes, exit: 1, findings: [gpu-capacity-short]}
   a model that has been loading for 20 minutes is not down:
-    {ask: [audit, -n, models], verdict: unsafe, exit: 1, findings: [failure-stays-down], absent: [workload-down]}
+    {ask: [audit, -n, models], verdict: unsafe, exit: 1, findings: [failure-stays-down], absent: [workload-down], shows: [has been starting for 20 min]}
   a starting pod prevents no outage, but a wait does:
     {ask: [n5], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica], shows: [wait until cart-1-1 is Ready, 1 and 1 starting -> 0]}
   two Ready pods stay beside a starting one: {ask: [n6], verdict: safe, outcome: finishes, exit: 0}

@@ -90,6 +90,28 @@ fn an_outage_is_new_only_if_something_depends_on_it() {
 }
 
 #[test]
+fn a_risk_that_ends_once_a_pod_has_started_is_not_new() {
+    let (folder, file) = (tempfile::tempdir().unwrap(), "examples/shop.yaml");
+    let mut snapshot: Value =
+        serde_json::from_slice(&run_on_file(&["snapshot"], file, &[]).stdout).unwrap();
+    let mut objects = snapshot["items"].as_array_mut().unwrap().iter_mut();
+    let is_web = |object: &&mut Value| {
+        object["kind"] == "Pod" && object["metadata"]["name"].as_str().unwrap().starts_with("web")
+    };
+    objects.find(is_web).unwrap()["status"] = json!({"phase": "Pending"});
+    let path = folder.path().join("rolling.json");
+    std::fs::write(&path, snapshot.to_string()).unwrap();
+
+    let rolling = path.to_str().unwrap();
+    assert!(
+        stdout_of(&run_on_file(&["audit", "-o", "json"], rolling, &[]))
+            .contains("pdb-delays-drain")
+    );
+    let output = run_on_file(&["audit"], rolling, &["--since", file, "--fail-on", "new"]);
+    assert_eq!(output.status.code(), Some(0), "{}", stdout_of(&output));
+}
+
+#[test]
 fn fail_on_new_names_what_was_not_checked() {
     let (folder, file) = (tempfile::tempdir().unwrap(), "examples/shop.yaml");
     let change = folder.path().join("change.yaml");

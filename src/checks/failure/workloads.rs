@@ -14,8 +14,8 @@ use crate::document::node_failure::{Recovery, WorkloadRecovery};
 use crate::document::preflight::CountRange;
 use crate::document::seconds::DurationRange;
 use crate::gpustack::tenants;
-use crate::kubernetes::health;
 use crate::kubernetes::workloads::{Owner, replica_set};
+use crate::kubernetes::{health, patience};
 use crate::simulation::eviction::failure::{Arrival, replacement_key};
 use crate::simulation::eviction::ids::{BackendId, WorkloadId};
 use crate::simulation::eviction::model::Model;
@@ -138,9 +138,12 @@ fn row(context: &FailureContext<'_>, id: WorkloadId) -> Option<RecoveryRow> {
         // The workload has recovered with its last pod, which may be any of them.
         let at = needed.iter().map(|arrival| arrival.at).reduce(DurationRange::later_of);
         last.extend(needed.last().zip(at).map(|(arrival, at)| Arrival { at, ..*arrival }));
-        first.extend(if count_spared(model, end, id, true) > count_survivors(model, end, id) {
-            // A pod that is starting elsewhere ends the outage.
-            Some(DurationRange::new(0, context.failure.startup[id].map_or(0, |start| start.most)))
+        let has_starting_peer =
+            count_spared(model, end, id, true) > count_survivors(model, end, id);
+        let start = context.failure.startup[id].map(|start| start.most);
+        first.extend(if has_starting_peer && (start.is_some() || needed.is_empty()) {
+            // That pod ends the outage.
+            Some(DurationRange::new(0, start.unwrap_or(patience::MIN_SECONDS)))
         } else if workload.has_groups {
             at
         } else {

@@ -35,7 +35,7 @@ use crate::document::finding::{Finding, Severity};
 use crate::document::kubectl::CommandBuilder;
 use crate::gpustack::install::Install;
 
-/// Returns what is broken in the whole cluster. Pods that are only starting do not count.
+/// Returns what is broken in the whole cluster. A workload that is only starting is at most a note.
 pub(crate) fn findings(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
@@ -44,6 +44,7 @@ pub(crate) fn findings(
     let facts = ClusterFacts::new(snapshot, install, kubectl, true);
     let mut findings = standing::run_checks(Topic::Present, &facts);
     findings.retain(Finding::is_present);
+    findings.extend(workloads::first_starts(&facts));
     findings
 }
 

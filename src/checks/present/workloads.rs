@@ -12,11 +12,12 @@ use crate::document::finding::{Advice, Certainty, Finding, Severity};
 use crate::document::origin::Fault;
 use crate::document::phrasing::singular_or_plural;
 use crate::document::placement::ReplicaState;
+use crate::document::seconds::DurationRange;
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::models;
 use crate::kubernetes::health::{self, PodFault};
 use crate::kubernetes::workloads::{self, WorkloadKey};
-use crate::simulation::health::WorkloadPods;
+use crate::simulation::health::{WorkloadPods, is_starting};
 
 use super::cause::RootCause;
 use super::diagnosis::WorkloadState;
@@ -198,6 +199,10 @@ fn report(state: &WorkloadState<'_, '_>, has_replica_count: bool) -> Option<Find
             let down = describe(state, Code::WorkloadDown, severity, message);
             return Some(cause.link(down, slice::from_ref(key)));
         }
+        let degraded = match describe_first_start(state) {
+            Some(age) => degraded.because(age),
+            None => degraded,
+        };
         return Some(degraded.with_remedy(cause.advice));
     }
 
@@ -210,6 +215,32 @@ fn report(state: &WorkloadState<'_, '_>, has_replica_count: bool) -> Option<Find
         return None;
     };
     Some(cause.explain(finding, slice::from_ref(key)))
+}
+
+/// Returns a note for each workload that has no Ready pod yet, because its pods are starting.
+pub(super) fn first_starts(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+    let down = facts.workloads.iter().filter(|workload| {
+        workload.unread.is_none() && !workload.pods.iter().any(|pod| facts.is_ready(pod))
+    });
+    let notes = down.filter_map(|workload| {
+        let (key, pods) = (&workload.key, workload.pods.clone());
+        let state = WorkloadState::new(facts, key, pods, workload.desired);
+        let message =
+            format!("{} has no Ready pod yet, and {}", key.name, describe_first_start(&state)?);
+        let cause = state.cause().filter(|cause| !cause.is_stuck)?;
+        let note = describe(&state, Code::ReplicasNotReady, Severity::Info, message);
+        Some(cause.link(note, slice::from_ref(key)))
+    });
+    notes.collect()
+}
+
+/// Says for how long the pods of a workload without a Ready one have been starting.
+fn describe_first_start(state: &WorkloadState<'_, '_>) -> Option<String> {
+    let snapshot = state.snapshot;
+    let starting = state.pods.iter().filter(|pod| state.ready == 0 && is_starting(snapshot, pod));
+    let seconds = starting.filter_map(|pod| health::seconds_unready(snapshot, pod)).max()?;
+    let age = DurationRange::format_seconds(u32::try_from(seconds).ok()?);
+    Some(format!("it has been starting for {age}"))
 }
 
 fn outage_severity(state: &WorkloadState<'_, '_>, cause: &RootCause) -> Severity {

@@ -125,14 +125,12 @@ impl ReadOnlyCommand for AuditArgs {
         self.downtime.max_downtime
     }
 
-    /// In any large cluster, applications break without a change that a gate could have stopped,
-    /// and some are always rolling out.
-    fn never_new(audit: &Audit) -> Vec<&Finding> {
-        audit
-            .findings
-            .iter()
-            .filter(|finding| finding.is_isolated() || finding.remedy.is_wait)
-            .collect()
+    /// In any large cluster, some pods are starting, and applications break without a change that a
+    /// gate could have stopped. But whatever a proposed change breaks is new.
+    fn never_new(audit: &Audit, has_change: bool) -> Vec<&Finding> {
+        let is_exempt =
+            |finding: &&Finding| finding.remedy.is_wait || finding.is_isolated() && !has_change;
+        audit.findings.iter().filter(is_exempt).collect()
     }
 
     fn permissions(&self) -> Permissions {

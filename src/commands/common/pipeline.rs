@@ -112,7 +112,7 @@ pub trait ReadOnlyCommand {
     }
 
     /// Returns the findings that `--since` does not report as new.
-    fn never_new(_document: &Self::Document) -> Vec<&Finding> {
+    fn never_new(_document: &Self::Document, _has_change: bool) -> Vec<&Finding> {
         Vec::new()
     }
 

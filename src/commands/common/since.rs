@@ -65,9 +65,7 @@ pub(crate) fn changes_since<C: ReadOnlyCommand>(
         ));
     }
     let mut changes = ResultDiff::between(&previous, &current);
-    // Whatever a proposed change breaks is new.
-    let exempt =
-        if command.common_flags().with.is_empty() { C::never_new(document) } else { Vec::new() };
+    let exempt = C::never_new(document, !command.common_flags().with.is_empty());
     changes.new.retain(|change| {
         !exempt
             .iter()

@@ -4,6 +4,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalog::idle_pods;
 use crate::catalog::models;
 use crate::catalog::providers;
 use crate::checks::impact::event::key_of;
@@ -40,7 +41,9 @@ impl<'a> Residents<'a> {
         let mut by_node: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
         let mut model_parts: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
         for pod in snapshot.pods.loaded().iter().filter(|it| !it.is_finished() && !it.is_mirror()) {
-            let Some(node) = pod.node() else { continue };
+            let Some(node) = pod.node().filter(|_| !idle_pods::is_placeholder(pod)) else {
+                continue;
+            };
             let key = key_of(snapshot, pod);
             if key.kind != WorkloadKind::DaemonSet {
                 by_node.entry(node).or_default().insert(workload_ref(&key));

@@ -47,11 +47,16 @@ pub(crate) fn will_start(snapshot: &Snapshot, pod: &Pod) -> Option<bool> {
 impl WorkloadPods<'_> {
     /// Returns whether a pod of a StatefulSet is stopping in time. Its successor gets its name.
     pub(crate) fn is_being_replaced(&self, pod: &Pod) -> bool {
+        self.may_be_replaced(pod) && clock::now(self.snapshot).is_some()
+    }
+
+    /// Like [`Self::is_being_replaced`], but also if the files have no date.
+    pub(crate) fn may_be_replaced(&self, pod: &Pod) -> bool {
         let Some(deadline) = pod.metadata.deletion_timestamp.get() else { return false };
         self.stateful_set().is_some()
             && pod.metadata.finalizers.is_empty()
             && self.snapshot.is_kubelet_responsive(pod)
-            && clock::has_passed(self.snapshot, None, deadline.as_second()) == Some(false)
+            && clock::has_passed(self.snapshot, None, deadline.as_second()) != Some(true)
     }
 
     /// Returns the stopping pod for which its controller waits before it creates any new one.
@@ -193,15 +198,14 @@ fn is_steady(snapshot: &Snapshot, pod: &Pod) -> bool {
 }
 
 fn is_younger(peer: &Pod, pod: &Pod) -> bool {
-    let times = created_at(peer).zip(created_at(pod));
+    // The control plane has only one clock, but those of two kubelets may differ.
+    let scheduled = |pod: &Pod| pod.status.times.scheduled.map(|second| i64::from(second.get()));
+    let written = |pod: &Pod| {
+        let time = pod.status.start_time.max(pod.metadata.creation_timestamp);
+        time.get().map(|time| time.as_second())
+    };
+    let times = scheduled(peer).zip(scheduled(pod)).or(written(peer).zip(written(pod)));
     times.is_some_and(|(own, other)| own > other + SAME_BATCH_SECONDS)
-}
-
-/// Prefers the times of the control plane, because the clocks of two kubelets may differ.
-fn created_at(pod: &Pod) -> Option<i64> {
-    let scheduled = pod.status.times.scheduled.map(|second| second.get().into());
-    let written = pod.metadata.creation_timestamp.get().or(pod.status.start_time.get());
-    scheduled.or(written.map(|time| time.as_second()))
 }
 
 /// Each crash resets the time of a pod without a probe, so its restarts count.

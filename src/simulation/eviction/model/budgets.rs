@@ -13,7 +13,7 @@ use crate::kubernetes::node_lifecycle::Timers;
 use crate::kubernetes::selectors;
 use crate::kubernetes::versions::SYNCS_ALL_MATCHING_PDBS;
 use crate::kubernetes::workloads;
-use crate::simulation::health::{WorkloadPods, is_starting};
+use crate::simulation::health::{WorkloadPods, is_starting, will_start};
 
 use super::super::ids::{BudgetId, CandidateId, ControllerId, WorkloadId};
 use super::pod_templates::PodTemplates;
@@ -179,11 +179,11 @@ impl<'p, 'a> BudgetPass<'p, 'a> {
     fn may_become_healthy(&self, pod: &Pod) -> bool {
         let snapshot = self.scope.snapshot;
         if !pod.metadata.is_terminating() {
-            return is_starting(snapshot, pod);
+            return is_starting(snapshot, pod) || will_start(snapshot, pod).is_none();
         }
         let key = workloads::workload_key(snapshot, pod);
         self.scope.removable_candidate(pod).is_none()
-            && key.is_some_and(|key| WorkloadPods::find(snapshot, &key).is_being_replaced(pod))
+            && key.is_some_and(|key| WorkloadPods::find(snapshot, &key).may_be_replaced(pod))
     }
 
     /// Returns when the pod of an unreachable node is deleted. Only a ReplicaSet replaces it then,
