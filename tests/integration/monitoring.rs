@@ -91,22 +91,26 @@ fn an_outage_is_new_only_if_something_depends_on_it() {
 
 #[test]
 fn a_risk_that_ends_once_a_pod_has_started_is_not_new() {
-    let (folder, file) = (tempfile::tempdir().unwrap(), "examples/shop.yaml");
+    let folder = tempfile::tempdir().unwrap();
     let mut snapshot: Value =
-        serde_json::from_slice(&run_on_file(&["snapshot"], file, &[]).stdout).unwrap();
-    let mut objects = snapshot["items"].as_array_mut().unwrap().iter_mut();
-    let is_web = |object: &&mut Value| {
-        object["kind"] == "Pod" && object["metadata"]["name"].as_str().unwrap().starts_with("web")
+        serde_json::from_slice(&run_on_file(&["snapshot"], "examples/shop.yaml", &[]).stdout)
+            .unwrap();
+    let mut save_with = |kind: &str, pointer: &str, value: Value| {
+        let mut objects = snapshot["items"].as_array_mut().unwrap().iter_mut();
+        let web = objects.find(|object| {
+            object["kind"] == kind
+                && object["metadata"]["name"].as_str().unwrap().starts_with("web")
+        });
+        *web.unwrap().pointer_mut(pointer).unwrap() = value;
+        let path = folder.path().join(format!("{kind}.json"));
+        std::fs::write(&path, snapshot.to_string()).unwrap();
+        path.to_str().unwrap().to_owned()
     };
-    objects.find(is_web).unwrap()["status"] = json!({"phase": "Pending"});
-    let path = folder.path().join("rolling.json");
-    std::fs::write(&path, snapshot.to_string()).unwrap();
+    let file = &save_with("PodDisruptionBudget", "/spec/minAvailable", json!(1));
+    let rolling = &save_with("Pod", "/status", json!({"phase": "Pending"}));
 
-    let rolling = path.to_str().unwrap();
-    assert!(
-        stdout_of(&run_on_file(&["audit", "-o", "json"], rolling, &[]))
-            .contains("pdb-delays-drain")
-    );
+    let audit = stdout_of(&run_on_file(&["audit", "-o", "json"], rolling, &[]));
+    assert!(audit.contains("pdb-delays-drain"), "{audit}");
     let output = run_on_file(&["audit"], rolling, &["--since", file, "--fail-on", "new"]);
     assert_eq!(output.status.code(), Some(0), "{}", stdout_of(&output));
 }

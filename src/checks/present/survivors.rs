@@ -82,10 +82,12 @@ fn seconds_of_load(snapshot: &Snapshot, pod: &Pod) -> Option<u32> {
         return None;
     }
 
-    let mut services = snapshot.services.loaded_in_namespace(&pod.metadata.namespace).iter();
+    let may_get_requests = || match snapshot.services.in_namespace(&pod.metadata.namespace) {
+        Ok(services) => services.iter().any(|service| providers::selects(service, pod)),
+        Err(_) => true,
+    };
     let is_model = models::is_made_by_gpustack(pod)
-        || accelerators::is_requested_by(&pod.spec)
-            && services.any(|service| providers::selects(service, pod));
+        || accelerators::is_requested_by(&pod.spec) && may_get_requests();
     is_model.then(|| u32::try_from(seconds).unwrap_or(0))
 }
 

@@ -7,21 +7,22 @@ use crate::document::audit::Problem;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
 use crate::document::findings::sort_findings;
+use crate::document::origin::Fault;
+use crate::document::risk::Cause;
 use crate::remediation::lasting::events::{self, Depth, Evaluator, Event, Outcomes};
 use crate::remediation::repaired::Faults;
 
 use super::AuditScope;
 
-/// Returns the problems in the scope that exist now, and those that they hide. Also gives the
+/// Returns the problems of the present `findings`, and those that they hide. Also gives the
 /// problems in `outcomes` that follow from them their cause. `counts` selects those in the scope.
 pub(super) fn assess(
     evaluator: &Evaluator<'_>,
     snapshot: &Snapshot,
-    scope: &AuditScope,
+    findings: Vec<Finding>,
     outcomes: &mut Outcomes,
     counts: impl Fn(&Event, &Problem) -> bool,
 ) -> Vec<Problem> {
-    let findings = findings_in_scope(evaluator, snapshot, scope);
     let faults = Faults::new(&findings);
     let mut problems = events::problems(snapshot, &Event::View, findings);
     faults.claim_unrepaired(outcomes.values_mut().flatten());
@@ -55,7 +56,15 @@ fn counted<'o>(
         .flat_map(move |(event, all)| all.iter().filter(move |problem| counts(event, problem)))
 }
 
-fn findings_in_scope(
+/// Returns the notes about the workloads that have no Ready pod yet.
+pub(super) fn first_starts(findings: &[Finding]) -> Vec<Finding> {
+    let is_note = |finding: &&Finding| {
+        finding.severity == Severity::Info && finding.cause == Some(Cause::Broken(Fault::Starting))
+    };
+    findings.iter().filter(is_note).cloned().collect()
+}
+
+pub(super) fn findings_in_scope(
     evaluator: &Evaluator<'_>,
     snapshot: &Snapshot,
     scope: &AuditScope,

@@ -84,7 +84,9 @@ pub(crate) fn assess(
     simulation.trust(&plan);
     // An event decides its gaps for all workloads together. The table decides them for each.
     outcomes.values_mut().for_each(|all| all.retain(|it| it.code != Code::NotAssessed));
-    let broken = broken::assess(evaluator, snapshot, scope, &mut outcomes, counts);
+    let present = broken::findings_in_scope(evaluator, snapshot, scope);
+    let first_starts = broken::first_starts(&present);
+    let broken = broken::assess(evaluator, snapshot, present, &mut outcomes, counts);
     let mut table = CellTable::new(&residents, scope, nodes);
     let conclude = |gaps: &BTreeSet<Gap>, about: &ObjectRef| {
         results::finalize_findings(Vec::new(), gaps, about, evaluator.options)
@@ -162,6 +164,7 @@ pub(crate) fn assess(
         notes.extend(unprotected);
         risks = Risks { counted: risks, notes }.into_merged();
     }
+    findings.extend(first_starts);
     findings.extend(unchecked.into_iter().flat_map(|(_, it)| it.findings));
     let mut findings = Findings::new(findings, &evaluator.options.accept);
     write_remedies(&mut findings, &risks, &evaluator.options.kubectl);
