@@ -77,5 +77,5 @@ cases:
     verdict: at-risk
     exit: 1
     findings: [quorum-lost]
-    shows: [only 2 of its pods are Ready now, wait until the starting pods of ingester are Ready]
+    shows: [not all of its pods have started, wait until the starting pods of ingester are Ready]
     hides: [spread the pods]

@@ -33,7 +33,7 @@ cases:
   OnDelete holds the update: {ask: [placement, -n, on-delete], verdict: safe, exit: 0}
   a partition holds the update: {ask: [placement, -n, partition], verdict: safe, exit: 0}
   the next member waits for one that starts:
-    {ask: [audit, -n, in-order], verdict: unsafe, exit: 1, findings: [failure-stays-down], absent: [workload-down, replicas-not-ready]}
+    {ask: [audit, -n, in-order], verdict: unsafe, exit: 1, findings: [failure-stays-down, replicas-not-ready: info], absent: [workload-down]}
   nothing dates the last change: {ask: [placement, -n, behind], verdict: safe, exit: 0}
   an older snapshot has no count of updated pods: {ask: [placement, -n, older-snapshot], verdict: safe, exit: 0}
   an HPA without metrics changes no prediction: {ask: [audit, -n, autoscaled], verdict: safe, exit: 0}
