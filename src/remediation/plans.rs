@@ -154,10 +154,10 @@ fn search_and_attach_plans(
     {
         plans.truncate(1);
     }
-    // Nobody misses a plan if the to-do is a repair or a wait, after which the drain is harmless.
+    // Nobody misses a plan if the to-do is a wait, after which the drain is harmless.
     let mut risks = document.findings.iter().filter(|finding| finding.affects_verdict());
     let needs_no_plan = document.drain.outcome == DrainOutcome::Finishes
-        && risks.all(|finding| finding.remedy.timing == RemedyTiming::First);
+        && risks.all(|finding| finding.remedy.is_wait);
     if needs_no_plan || plans.iter().any(|(plan, _)| plan.downtime.is_empty()) {
         document.no_way_out.clear();
     }

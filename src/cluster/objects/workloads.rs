@@ -10,6 +10,18 @@ use super::{
     PodSpec, ReloaderFacts, SecurityFacts, SelectorOperator, StringMap, TemplateDigest, Time,
 };
 
+/// Drops the default, which the API server stores and a manifest may omit.
+#[derive(Default, serde::Deserialize)]
+#[serde(transparent)]
+struct ProgressDeadline(i64);
+
+impl From<ProgressDeadline> for i64 {
+    fn from(ProgressDeadline(seconds): ProgressDeadline) -> Self {
+        const DEFAULT_SECONDS: i64 = 600;
+        if seconds == DEFAULT_SECONDS { 0 } else { seconds }
+    }
+}
+
 slim! {
     /// The metadata of a pod template.
     struct TemplateMeta {
@@ -46,8 +58,8 @@ slim! {
         strategy: Shared<DeploymentStrategy>,
         /// How long a new pod must stay Ready before it counts as available.
         min_ready_seconds: i64,
-        /// How long a rollout may go without progress. Older snapshots lack it.
-        progress_deadline_seconds: i64,
+        /// How long a rollout may go without progress, or 0 for the default. Older snapshots lack it.
+        progress_deadline_seconds via ProgressDeadline: i64,
         /// Whether rollouts are paused.
         paused: bool,
     }
