@@ -78,6 +78,7 @@ fn compare_with_snapshot(cluster: &Cluster, drain: &Drain) -> Result<Value, Stri
         for document in [&mut live, &mut from_snapshot] {
             document["source"] = Value::Null;
             document["observedAt"] = Value::Null;
+            remove_countdown(document);
         }
         tries += 1;
         if live == from_snapshot {
@@ -142,7 +143,23 @@ fn without_source(document: &Value) -> Value {
     if let Some(fields) = document.as_object_mut() {
         SOURCE_FIELDS.iter().for_each(|field| drop(fields.remove(*field)));
     }
+    remove_countdown(&mut document);
     document
+}
+
+/// Removes the time for which the drain waits, because it runs down between two reads.
+fn remove_countdown(value: &mut Value) {
+    match value {
+        Value::String(text) if text.contains("drain waits about") => {
+            text.retain(|character| !character.is_ascii_digit());
+        }
+        Value::Array(items) => items.iter_mut().for_each(remove_countdown),
+        Value::Object(fields) => {
+            fields.remove("waitSeconds");
+            fields.values_mut().for_each(remove_countdown);
+        }
+        _ => {}
+    }
 }
 
 /// Removes the commands from the suggested fixes and keeps only their effects. The right command
