@@ -38,7 +38,7 @@ fn compare_with_kubectl(user: &User<'_>) -> Step {
     let baseline = baseline.as_deref().and_then(|binary| Path::new(binary).parent());
     println!("| command | seconds | against | seconds | ratio (range) |\n|---|---|---|---|---|");
     for (ours, theirs) in [
-        ("placement", "get pods -A"),
+        ("placement --dry-run=none", "get pods -A"),
         ("leases", "get pods -A"),
         (&format!("drain-preflight {node}"), &drain),
         (&format!("drain-preflight {node} --dry-run=server"), &drain),
