@@ -227,11 +227,13 @@ impl RootCause {
                 let image =
                     spec.map_or("its image".to_owned(), |spec| format!("image {}", spec.image));
                 let step = format!("correct the image of {name}, or its access to the registry");
-                let waiting = health::waiting_state(pod, container);
-                let unusual = waiting
-                    .filter(|it| !["ErrImagePull", "ImagePullBackOff"].contains(&&*it.reason));
-                let reason = unusual.map(|it| format!(" ({})", it.reason)).unwrap_or_default();
-                (Fault::Image, format!("cannot pull {image}{reason}"), step)
+                let mut predicate = format!("cannot pull {image}");
+                if let Some(waiting) = health::waiting_state(pod, container)
+                    && !matches!(waiting.reason.as_str(), "ErrImagePull" | "ImagePullBackOff")
+                {
+                    predicate.push_str(&format!(" ({})", waiting.reason));
+                }
+                (Fault::Image, predicate, step)
             }
             PodFault::Config { container } => {
                 let why = health::waiting_state(pod, container).map(|waiting| {

@@ -41,9 +41,10 @@ impl<'a> Residents<'a> {
         let mut by_node: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
         let mut model_parts: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
         for pod in snapshot.pods.loaded().iter().filter(|it| !it.is_finished() && !it.is_mirror()) {
-            let Some(node) = pod.node().filter(|_| !idle_pods::is_placeholder(pod)) else {
+            if idle_pods::is_placeholder(pod) {
                 continue;
-            };
+            }
+            let Some(node) = pod.node() else { continue };
             let key = key_of(snapshot, pod);
             if key.kind != WorkloadKind::DaemonSet {
                 by_node.entry(node).or_default().insert(workload_ref(&key));
