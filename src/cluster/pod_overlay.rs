@@ -24,6 +24,8 @@ pub(super) struct PodOverlay {
     blocks: Vec<u32>,
     /// Indexes of the replacements that the index by controller does not find.
     pub(super) with_other_controller: BTreeSet<usize>,
+    /// Indexes of the replacements that are not Ready, or that follow one that was not.
+    pub(super) unready: BTreeSet<usize>,
     /// Pod indexes of each node whose pods differ from the original list.
     pub(super) by_node: HashTrieMapSync<Shared<String>, Arc<Vec<u32>>, foldhash::fast::RandomState>,
 }

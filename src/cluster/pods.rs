@@ -102,7 +102,8 @@ impl Listing<Pod> {
         &self,
         filter: F,
     ) -> impl Iterator<Item = &Pod> + use<'_, F> {
-        self.cached_in(self.namespace_range("kube-system"), filter)
+        let range = self.namespace_range("kube-system");
+        self.cached_in(range.clone(), self.overlay.indexes_in(range), filter)
     }
 
     /// Like [`Self::cached_system_pods`], for all namespaces.
@@ -110,20 +111,32 @@ impl Listing<Pod> {
         &self,
         filter: F,
     ) -> impl Iterator<Item = &Pod> + use<'_, F> {
-        self.cached_in(0..self.storage.items.len(), filter)
+        let range = 0..self.storage.items.len();
+        self.cached_in(range.clone(), self.overlay.indexes_in(range), filter)
     }
 
-    fn cached_in<F: Fn(&Pod) -> bool + Copy + 'static>(
+    /// Like [`Self::cached_pods`], for pods that are not Ready. Late in a drain plan nearly all pods
+    /// are replacements, and this looks at none of the Ready ones.
+    pub(crate) fn cached_unready_pods<F: Fn(&Pod) -> bool + Copy + 'static>(
         &self,
-        range: Range<usize>,
         filter: F,
     ) -> impl Iterator<Item = &Pod> + use<'_, F> {
+        let replaced = self.overlay.unready.iter().copied();
+        let filter = move |pod: &Pod| !pod.is_ready() && filter(pod);
+        self.cached_in(0..self.storage.items.len(), replaced, filter)
+    }
+
+    fn cached_in<F: Fn(&Pod) -> bool + Copy + 'static, I: Iterator<Item = usize>>(
+        &self,
+        range: Range<usize>,
+        replaced: I,
+        filter: F,
+    ) -> impl Iterator<Item = &Pod> + use<'_, F, I> {
         let stored = self.storage.derived.get_or_compute::<F, Vec<usize>>(|| {
-            range.clone().filter(|index| filter(&self.storage.items[*index])).collect()
+            range.filter(|index| filter(&self.storage.items[*index])).collect()
         });
-        let indexes = stored.iter().copied().chain(self.overlay.indexes_in(range));
-        let pods = BTreeSet::from_iter(indexes).into_iter().map(|index| self.nth(index));
-        pods.filter(move |pod| filter(pod))
+        let indexes: BTreeSet<usize> = stored.iter().copied().chain(replaced).collect();
+        indexes.into_iter().map(|index| self.nth(index)).filter(move |pod| filter(pod))
     }
 
     fn slice(&self, indexes: Range<usize>) -> PodRange<'_> {
@@ -288,6 +301,9 @@ impl Listing<Pod> {
             if old != new {
                 self.overlay.with_other_controller.insert(*index);
             }
+            if !pod.is_ready() {
+                self.overlay.unready.insert(*index);
+            }
         }
         // For each affected node: whether any pod leaves it, and the indexes of arriving pods.
         let mut nodes: HashMap<Shared<String>, (bool, Vec<u32>)> = HashMap::default();
@@ -357,6 +373,24 @@ mod tests {
         assert_eq!(names(next.loaded()), ["a+", "web-0", "web-0+", "x"]);
         assert_eq!(names(next.loaded_on_node("2")), ["a+", "web-0+", "x"]);
         assert_eq!(names(first.loaded_on_node("1")), ["a", "a-b"]);
+    }
+
+    #[test]
+    fn unready_pods_follow_their_replacements() {
+        let ready = |name: &str| {
+            let status = serde_json::json!({"conditions": [{"type": "Ready", "status": "True"}]});
+            let object = serde_json::json!({"status": status});
+            Pod { status: serde_json::from_value::<Pod>(object).unwrap().status, ..pod(name, 1) }
+        };
+        let unready = |pods: &Listing<Pod>| names(pods.cached_unready_pods(|_| true)).join(" ");
+        let first = listing([ready("a"), pod("b", 1), pod("c", 1)]);
+        assert_eq!(unready(&first), "b c");
+
+        let mut next = first.clone();
+        next.replace_pods([], vec![(0.into(), pod("a", 1)), (1.into(), ready("b"))]);
+        assert_eq!(unready(&next), "a c");
+        next.replace_pods([], vec![(0.into(), ready("a"))]);
+        assert_eq!((unready(&next), unready(&first)), ("c".to_owned(), "b c".to_owned()));
     }
 
     proptest! {

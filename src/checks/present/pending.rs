@@ -90,7 +90,7 @@ fn node_without_driver<'a>(state: &WorkloadState<'_, 'a>, pod: &Pod) -> Option<&
         return None;
     }
     let (snapshot, constraints) = (state.snapshot, NodeConstraints::from_spec(&pod.spec));
-    let mut daemons = snapshot.pods.cached_pods(|pod: &Pod| !health::has_worked(pod));
+    let mut daemons = snapshot.pods.cached_unready_pods(|pod: &Pod| pod.node().is_some());
     daemons.find_map(|daemon| {
         let node = snapshot.nodes.find("", daemon.node()?)?;
         let mut offered = node.status.allocatable.iter();

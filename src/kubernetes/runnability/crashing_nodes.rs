@@ -8,8 +8,7 @@ use crate::kubernetes::scheduling::{NodeSet, Placement};
 
 pub(super) fn obstacles(placement: &Placement<'_>) -> Option<StartupObstacle> {
     let snapshot = placement.snapshot();
-    let restarted =
-        snapshot.pods.cached_pods(|pod: &Pod| !pod.is_ready() && pod.status.has_restarted());
+    let restarted = snapshot.pods.cached_unready_pods(|pod: &Pod| pod.status.has_restarted());
     let suspects: NodeSet = restarted.filter_map(|pod| placement.node_id(pod.node()?)).collect();
     let is_hit = |id: &_| crash_loops::hit_whole_node(snapshot, placement.node(*id).name());
     let nodes: NodeSet = suspects.iter().filter(is_hit).collect();

@@ -83,7 +83,7 @@ fn failing_device_plugins(
     for device in devices(incoming.spec) {
         let asks = |pod: &Pod| devices(&pod.spec).any(|name| name == device);
         let mut last_rejections: BTreeMap<&str, Time> = BTreeMap::new();
-        for pod in pods.cached_pods(was_rejected).filter(|pod| asks(pod)) {
+        for pod in pods.cached_unready_pods(was_rejected).filter(|pod| asks(pod)) {
             let last = last_rejections.entry(&pod.node_name).or_default();
             *last = pod.status.start_time.max(*last);
         }
