@@ -21,8 +21,21 @@ static COMPARISONS: Mutex<BTreeMap<String, Comparison>> = Mutex::new(BTreeMap::n
 #[derive(Default)]
 struct Comparison {
     runs: u32,
-    baseline: Duration,
-    current: Duration,
+    baseline: Total,
+    current: Total,
+}
+
+#[derive(Default)]
+struct Total {
+    cpu_time: Duration,
+    peak_bytes: u64,
+}
+
+impl Total {
+    fn add(&mut self, run: &Run) {
+        self.cpu_time += run.cpu_time;
+        self.peak_bytes += run.peak_bytes;
+    }
 }
 
 pub struct Run {
@@ -44,8 +57,8 @@ pub fn run(words: &[&str], file: &Path) -> Run {
         (run_binary(&baseline, words, file), after)
     };
     comparison.runs += 1;
-    comparison.baseline += before.cpu_time;
-    comparison.current += after.cpu_time;
+    comparison.baseline.add(&before);
+    comparison.current.add(&after);
     after
 }
 
@@ -73,18 +86,20 @@ fn run_binary(binary: &OsStr, words: &[&str], file: &Path) -> Run {
     Run { cpu_time, peak_bytes: usage.rusage.maxrss, output }
 }
 
-/// Prints each question's total CPU time as a multiple of the baseline's.
+/// Prints each question's total CPU time and its mean peak memory as multiples of the baseline's.
 pub fn print_comparisons() {
     let comparisons = COMPARISONS.lock().unwrap();
     if comparisons.is_empty() {
         return;
     }
-    println!("\n| question | cluster | runs | time / baseline |\n|---|---|---|---|");
+    println!("\n| question | cluster | runs | time / baseline | memory / baseline |");
+    println!("|---|---|---|---|---|");
     let mut highest = 0.0_f64;
     for (question, Comparison { runs, baseline, current }) in comparisons.iter() {
-        let ratio = current.div_duration_f64(*baseline);
-        println!("| {question} | {runs} | {ratio:.2} |");
-        highest = highest.max(ratio);
+        let time = current.cpu_time.div_duration_f64(baseline.cpu_time);
+        let memory = current.peak_bytes as f64 / baseline.peak_bytes as f64;
+        println!("| {question} | {runs} | {time:.2} | {memory:.2} |");
+        highest = highest.max(time).max(memory);
     }
     println!("\nhighest ratio of {} questions: {highest:.2}", comparisons.len());
 }
