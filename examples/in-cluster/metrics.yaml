@@ -162,6 +162,12 @@ rules:
   verbs:
   - list
 - apiGroups:
+  - postgresql.cnpg.io
+  resources:
+  - clusters
+  verbs:
+  - list
+- apiGroups:
   - ray.io
   resources:
   - rayservices

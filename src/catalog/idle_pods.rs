@@ -1,6 +1,8 @@
 //! Recognizes the pods that nobody waits for, although they are not Ready.
 
-use crate::cluster::objects::Pod;
+use crate::cluster::objects::{OwnerReference, Pod};
+use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::health;
 
 /// The owners whose pods end with their run, by API group and the end of their kind. Pods that
 /// never restart are not enough, because that of a virtual machine is one.
@@ -52,6 +54,24 @@ pub(crate) fn is_paused(pod: &Pod) -> bool {
     pod.status.conditions.iter().any(|condition| {
         condition.kind == "kubevirt.io/virtual-machine-unpaused" && condition.status == "False"
     })
+}
+
+/// Returns whether a pod is an instance of CloudNativePG that is not Ready.
+pub(crate) fn may_be_fenced(pod: &Pod) -> bool {
+    let is_cluster = |owner: &OwnerReference| {
+        owner.group() == "postgresql.cnpg.io" && owner.kind.as_str() == "Cluster"
+    };
+    pod.metadata.controller().is_some_and(is_cluster) && !health::has_worked(pod)
+}
+
+/// Returns whether the user has stopped PostgreSQL in a pod, which keeps running
+/// (<https://cloudnative-pg.io/documentation/current/fencing>).
+pub(crate) fn is_fenced(snapshot: &Snapshot, pod: &Pod) -> bool {
+    let Some(owner) = pod.metadata.controller() else { return false };
+    let cluster = snapshot.postgres_clusters.find(&pod.metadata.namespace, &owner.name);
+    let list = cluster.and_then(|it| it.metadata.annotations.get_str("cnpg.io/fencedInstances"));
+    let Some(Ok(names)) = list.map(serde_json::from_str::<Vec<String>>) else { return false };
+    may_be_fenced(pod) && names.iter().any(|name| name == "*" || *name == pod.metadata.name)
 }
 
 #[cfg(test)]

@@ -78,6 +78,8 @@ macro_rules! kind_table {
             AlphaInferencePool => alpha_inference_pools: InferencePool, ("inference.networking.x-k8s.io", "v1alpha2", "inferencepools", "InferencePool", true);
             LeaderWorkerSet => leader_worker_sets: LeaderWorkerSet, ("leaderworkerset.x-k8s.io", "v1", "leaderworkersets", "LeaderWorkerSet", true);
             RayService => ray_services: RayService, ("ray.io", "v1", "rayservices", "RayService", true);
+            /// A Cluster of CloudNativePG.
+            PostgresCluster => postgres_clusters: PostgresCluster, ("postgresql.cnpg.io", "v1", "clusters", "Cluster", true);
         }
     };
 }
@@ -152,6 +154,7 @@ impl Kind {
                 | Self::AlphaInferencePool
                 | Self::LeaderWorkerSet
                 | Self::RayService
+                | Self::PostgresCluster
         )
     }
 
@@ -172,6 +175,7 @@ impl Kind {
                 | Self::AlphaInferencePool
                 | Self::LeaderWorkerSet
                 | Self::RayService
+                | Self::PostgresCluster
         )
     }
 

@@ -19,7 +19,7 @@ use super::objects::{
     StorageClass, ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding, VolumeAttachment,
     WebhookConfiguration,
 };
-use super::objects::{InferencePool, LeaderWorkerSet, RayService};
+use super::objects::{InferencePool, LeaderWorkerSet, PostgresCluster, RayService};
 use super::pod_overlay::PodOverlay;
 use super::shared::Shared;
 
@@ -72,6 +72,7 @@ objects!(
     PersistentVolume,
     PersistentVolumeClaim,
     PodDisruptionBudget,
+    PostgresCluster,
     PriorityClass,
     RayService,
     ReplicaSet,

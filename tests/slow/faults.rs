@@ -404,6 +404,7 @@ fn explain_rbac_matches_the_listed_resources() {
         ("inference.networking.x-k8s.io", "inferencepools"),
         ("leaderworkerset.x-k8s.io", "leaderworkersets"),
         ("ray.io", "rayservices"),
+        ("postgresql.cnpg.io", "clusters"),
     ] {
         assert!(printed.remove(&(json!(group).to_string(), json!(plural).to_string())));
     }

@@ -51,6 +51,7 @@ const RETAINED_ANNOTATIONS: &[&str] = &[
     "cluster-autoscaler.kubernetes.io/scale-down-disabled",
     "cluster.x-k8s.io/cluster-namespace",
     "cluster.x-k8s.io/machine",
+    "cnpg.io/fencedInstances",
     "controller.kubernetes.io/pod-deletion-cost",
     "kubernetes.io/ingress.class",
     ACCEPT_ANNOTATION,

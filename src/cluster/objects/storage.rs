@@ -128,6 +128,11 @@ slim! {
         value: PodDeletionPolicy,
     }
 
+    /// A Cluster of CloudNativePG. An annotation names its fenced instances.
+    struct PostgresCluster {
+        metadata: Meta,
+    }
+
     /// An iSCSI target. Older snapshots lack its fields.
     struct IscsiTarget {
         target_portal: String,

@@ -1,16 +1,15 @@
 //! Reads routes and the objects of autoscalers and storage providers, if the cluster shows signs of them.
 
 use super::{Lists, everywhere, read_in_stages};
-use crate::catalog::providers;
+use crate::catalog::{idle_pods, providers};
 use crate::cluster::kinds::Kind;
 use crate::cluster::live::ApiReader;
 use crate::cluster::snapshot::Snapshot;
 use crate::commands::common::failure::Failure;
 use crate::kubernetes::{autoscaling, routes};
 
-/// Reads routes, serving resources, NodePools, Longhorn's replicas and settings, and the Cluster
-/// Autoscaler's status, in the same stages as the `other` lists. Expects that nodes and Deployments
-/// have been read.
+/// Reads routes, the custom resources in use and the Cluster Autoscaler's status, in the same stages
+/// as the `other` lists. Expects that nodes and Deployments have been read.
 ///
 /// # Errors
 /// Fails if the server was never reached or rejects the credentials.
@@ -42,6 +41,9 @@ fn kinds_in_use(snapshot: &Snapshot, has_services: bool) -> Vec<Kind> {
     }
     if providers::uses_longhorn(snapshot) {
         kinds.extend([Kind::LonghornReplica, Kind::LonghornSetting]);
+    }
+    if snapshot.pods.loaded().any(idle_pods::may_be_fenced) {
+        kinds.push(Kind::PostgresCluster);
     }
     if has_services {
         kinds.extend(routes::served_kinds(snapshot));

@@ -77,6 +77,7 @@ pub(crate) fn permissions() -> Permissions {
         Kind::AlphaInferencePool,
         Kind::LeaderWorkerSet,
         Kind::RayService,
+        Kind::PostgresCluster,
     ];
     Permissions {
         kinds: kinds.into_iter().collect(),

@@ -51,7 +51,7 @@ pub(crate) enum Progress<'a> {
 pub(crate) enum Wait<'a> {
     ScaledToZero,
     Deleted,
-    /// Its pods are placeholders, known standbys or paused.
+    /// Its pods are placeholders, known standbys, paused or fenced.
     Idle,
     Queue(&'a Pod),
     /// Only the leader can be Ready, and it is.
@@ -209,7 +209,9 @@ impl<'a> WorkloadPods<'a> {
 
     /// Returns whether a pod is not Ready on purpose.
     fn is_idle(&self, pod: &Pod) -> bool {
-        idle_pods::is_paused(pod) || self.ready > 0 && idle_pods::is_standby(pod)
+        idle_pods::is_paused(pod)
+            || idle_pods::is_fenced(self.snapshot, pod)
+            || self.ready > 0 && idle_pods::is_standby(pod)
     }
 
     /// Returns a stuck pod of Kueue, if no other one can lift the gate of this pod.
