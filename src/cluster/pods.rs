@@ -115,14 +115,14 @@ impl Listing<Pod> {
         self.cached_in(range.clone(), self.overlay.indexes_in(range), filter)
     }
 
-    /// Like [`Self::cached_pods`], for pods that are not Ready. Late in a drain plan nearly all pods
-    /// are replacements, and this looks at none of the Ready ones.
+    /// Like [`Self::cached_pods`], for pods that are not Ready or have finished. Late in a drain plan
+    /// nearly all pods are replacements, and this looks at none of the Ready ones.
     pub(crate) fn cached_unready_pods<F: Fn(&Pod) -> bool + Copy + 'static>(
         &self,
         filter: F,
     ) -> impl Iterator<Item = &Pod> + use<'_, F> {
         let replaced = self.overlay.unready.iter().copied();
-        let filter = move |pod: &Pod| !pod.is_ready() && filter(pod);
+        let filter = move |pod: &Pod| is_unready(pod) && filter(pod);
         self.cached_in(0..self.storage.items.len(), replaced, filter)
     }
 
@@ -301,7 +301,7 @@ impl Listing<Pod> {
             if old != new {
                 self.overlay.with_other_controller.insert(*index);
             }
-            if !pod.is_ready() {
+            if is_unready(pod) {
                 self.overlay.unready.insert(*index);
             }
         }
@@ -322,6 +322,11 @@ impl Listing<Pod> {
         }
         self.overlay.insert(replacements);
     }
+}
+
+/// A pod that the kubelet has failed can keep its last Ready condition.
+fn is_unready(pod: &Pod) -> bool {
+    !pod.is_ready() || pod.is_finished()
 }
 
 #[cfg(test)]
