@@ -1,13 +1,23 @@
-//! The scenarios for drains that a PDB only delays.
+//! The scenarios for the first minutes: drains that a PDB only delays, late heartbeats, and young models.
 
+use std::time::Duration;
+
+use jiff::{SignedDuration, Timestamp};
+use serde_json::json;
+
+use crate::api::str_at;
 use crate::real_chart::journey::{Step, ensure};
 
 use super::Scenario;
-use super::scene::{Scene, budget, finish, until, until_printed};
+use super::nights::expect_worked;
+use super::returns::{GPU, NOTE_WORK, add_devices};
+use super::scene::{Scene, budget, finish, until, until_printed, workload};
 
 pub const SCENARIOS: &[Scenario] = &[
     ("wait-for-a-starting-pod", "web:ab", starting_pod),
     ("wait-for-a-toleration", "web:ab", toleration),
+    ("wait-for-a-heartbeat", "web:ab", heartbeat),
+    ("wait-for-no-moved-model", "", moved_models),
 ];
 
 fn add_budget(scene: &Scene<'_>) -> Step {
@@ -57,4 +67,61 @@ fn toleration(scene: &Scene<'_>) -> Step {
     finish(scene.plugin("drain a --yes --stuck-after 5s")).expect(1, "raise --stuck-after")?;
     scene.expect_spec("a", "unschedulable", ())?;
     finish(scene.plugin("drain a --yes")).expect(0, "a is drained")
+}
+
+fn ago(seconds: i64) -> Timestamp {
+    Timestamp::now() - SignedDuration::from_secs(seconds)
+}
+
+/// The heartbeat of b is 40 s late. That is a wrong clock for as long as it changes.
+fn heartbeat(scene: &Scene<'_>) -> Step {
+    let renew_late = || {
+        let time = ago(40).strftime("%Y-%m-%dT%H:%M:%S.%6fZ").to_string();
+        let lease = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/b";
+        scene.api.merge_patch(lease, &json!({"spec": {"renewTime": time}})).expect("a lease");
+    };
+    scene.kubelets.power_off("b");
+    // A renewal of the kubelet may be under way.
+    std::thread::sleep(Duration::from_secs(1));
+
+    renew_late();
+    let mut run = scene.plugin("drain-preflight a");
+    while run.child.try_wait().expect("a child").is_none() {
+        std::thread::sleep(Duration::from_secs(3));
+        renew_late();
+    }
+    finish(run).expect(0, "SAFE")?;
+
+    finish(scene.plugin("drain-preflight a")).expect(1, "may be on a dead node")
+}
+
+/// Each drain leaves only replicas that have just started, and that have no probe.
+fn moved_models(scene: &Scene<'_>) -> Step {
+    add_devices(scene, &["a", "b", "c"], &json!({GPU: "1"}));
+    let mut model = workload("llm", 2);
+    let template = &mut model["spec"]["template"];
+    template["metadata"]["annotations"] = json!({"test.gpustack-ha/start-delay": "4"});
+    template["spec"]["containers"][0]["resources"] = json!({"limits": {GPU: "1"}});
+    scene.write("llm.json", &model);
+    scene.admin("kubectl create -f llm.json && kubectl expose deployment llm --port 8000")?;
+    until("the replicas", || scene.ready("llm") == 2)?;
+    finish(scene.plugin("drain-preflight --each")).expect(1, "may still be loading")?;
+
+    let start = ago(3600).strftime("%Y-%m-%dT%H:%M:%SZ").to_string();
+    for mut pod in scene.pods("llm") {
+        pod["status"]["startTime"] = json!(start);
+        pod["status"]["containerStatuses"][0]["state"]["running"]["startedAt"] = json!(start);
+        let name = str_at(&pod, "/metadata/name");
+        let path = format!("/api/v1/namespaces/default/pods/{name}/status");
+        scene.api.merge_patch(&path, &json!({"status": pod["status"]})).expect("a pod");
+    }
+
+    // A wait for the load would take 20 minutes, which is longer than `finish` waits.
+    let result =
+        finish(scene.plugin(&format!("drain a b c --yes --until exit --exec '{NOTE_WORK}'")));
+    result.expect(0, "DONE 3 nodes")?;
+    for word in ["--accept", "loading"] {
+        ensure(!result.output.contains(word), &format!("the run prints {word}"))?;
+    }
+    expect_worked(scene, "abc")
 }
