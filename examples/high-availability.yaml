@@ -1,5 +1,6 @@
 # A whole cluster: three control-plane nodes with GPUStack's operator, installed with the values of its page on high
-# availability. Draining cp-1 is safe; the third replica of the worker and of Kueue wait for the uncordon.
+# availability, and with matchLabelKeys in Kueue's spread.
+# Draining cp-1 is safe; the third replica of the worker and of Kueue wait for the uncordon.
 #
 #   kubectl gpustack-ha drain-preflight cp-1 -f examples/high-availability.yaml --complete
 ---
@@ -385,6 +386,7 @@ spec:
           whenUnsatisfiable: DoNotSchedule
           labelSelector:
             matchLabels: {app.kubernetes.io/name: kueue, control-plane: controller-manager}
+          matchLabelKeys: [pod-template-hash]
 status: {observedGeneration: 1, replicas: 3, updatedReplicas: 3, readyReplicas: 3, availableReplicas: 3}
 ---
 apiVersion: apps/v1
@@ -439,6 +441,7 @@ spec:
           whenUnsatisfiable: DoNotSchedule
           labelSelector:
             matchLabels: {app.kubernetes.io/name: kueue, control-plane: controller-manager}
+          matchLabelKeys: [pod-template-hash]
 status: {observedGeneration: 1, replicas: 3, readyReplicas: 3, availableReplicas: 3}
 ---
 apiVersion: v1
@@ -478,6 +481,7 @@ spec:
       whenUnsatisfiable: DoNotSchedule
       labelSelector:
         matchLabels: {app.kubernetes.io/name: kueue, control-plane: controller-manager}
+      matchLabelKeys: [pod-template-hash]
 status:
   phase: Running
   conditions:
@@ -522,6 +526,7 @@ spec:
       whenUnsatisfiable: DoNotSchedule
       labelSelector:
         matchLabels: {app.kubernetes.io/name: kueue, control-plane: controller-manager}
+      matchLabelKeys: [pod-template-hash]
 status:
   phase: Running
   conditions:
@@ -566,6 +571,7 @@ spec:
       whenUnsatisfiable: DoNotSchedule
       labelSelector:
         matchLabels: {app.kubernetes.io/name: kueue, control-plane: controller-manager}
+      matchLabelKeys: [pod-template-hash]
 status:
   phase: Running
   conditions:

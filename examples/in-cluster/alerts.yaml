@@ -22,7 +22,10 @@ groups:
       summary: "Draining {{ $labels.node }} takes something down until the uncordon, or for good"
       description: "What, and how to avoid it: kubectl gpustack-ha drain-preflight {{ $labels.node }} --by kured"
   - alert: NodeLossNotSurvived
-    expr: gpustack_ha_verify_survives_any_node == 0
+    # The verdict leaves out the limits of GPUStack's chart, such as its single server.
+    expr: >-
+      gpustack_ha_verify_verdict{verdict=~"at-risk|unsafe"}
+      and ignoring (verdict) gpustack_ha_verify_survives_any_node == 0
     labels:
       severity: warning
     annotations:

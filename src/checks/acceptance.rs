@@ -1,18 +1,34 @@
 //! Decides which findings are accepted, by `--accept` or by the annotation `gpustack-ha/accept`.
 
+use crate::catalog::operators;
 use crate::cluster::kinds::Kind;
 use crate::cluster::listing::Object;
 use crate::cluster::objects::{ACCEPT_ANNOTATION, Meta, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::accepted::{AcceptRule, Target};
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, ObjectRef};
+use crate::document::finding::{Finding, ObjectRef, Remedy};
+use crate::document::limit::Limit;
 use crate::document::outcome::is_blocking;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::{selectors, workloads};
 use crate::text::suggest::closest_name;
+use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
-use super::object_ref;
+use super::{object_ref, workload_ref};
+
+pub(super) const WORKER_ROLLOUT_STEP: &str = "upgrade when an outage is acceptable. The chart uses Recreate because two versions of its API conflict";
+
+/// Marks a finding as a limit. Its remedy then asks for no `--accept`.
+pub(crate) fn make_limit(finding: &mut Finding, limit: Limit) {
+    finding.limit = Some(limit);
+    if limit == Limit::WorkerRollout {
+        finding.remedy = Remedy::no_fix(WORKER_ROLLOUT_STEP);
+    } else if finding.node.is_none() {
+        finding.remedy = Remedy::no_fix("upgrade when an outage is acceptable");
+    }
+}
 
 /// Marks the findings that any entry of `accept` covers.
 pub(crate) fn mark_accepted(accept: &[AcceptRule], findings: &mut [Finding]) {
@@ -57,7 +73,45 @@ pub(crate) fn rules_from_flags_and_annotations(
             );
         }
     }
+    rules.extend(twins_for_single_replicas(&rules, snapshot));
     rules
+}
+
+/// For a workload with one replica, accepting `single-replica` or `below-ha-replicas` accepts both.
+fn twins_for_single_replicas(rules: &[AcceptRule], snapshot: &Snapshot) -> Vec<AcceptRule> {
+    let mut twins = Vec::new();
+    for twin in rules.iter().filter_map(AcceptRule::twin) {
+        let AcceptRule::Code { code, target } = twin else { continue };
+        let deployments =
+            snapshot.deployments.loaded().iter().map(|own| ("Deployment", &own.metadata));
+        let sets = snapshot.stateful_sets.loaded().iter().map(|own| ("StatefulSet", &own.metadata));
+        for (kind, meta) in deployments.chain(sets) {
+            if matches!(&target, Target::Object(only) if only.name != meta.name) {
+                continue;
+            }
+            let key = WorkloadKey::new(kind, &meta.namespace, &meta.name);
+            let object = workload_ref(&key);
+            if target.covers(&object) && workloads::desired_replicas(snapshot, &key) == Some(1) {
+                twins.push(AcceptRule::Code { code, target: Target::Object(object) });
+            }
+        }
+    }
+    twins
+}
+
+/// Returns whether an annotation on a workload could accept all of some findings.
+pub(crate) fn annotation_covers<'f>(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+    mut findings: impl Iterator<Item = &'f Finding>,
+) -> bool {
+    let Some(meta) = operators::workload_metadata(snapshot, key) else { return false };
+    let others =
+        LazyCell::new(|| workload_pods_services_and_budgets(snapshot, key.kind.as_str(), meta));
+    findings.all(|finding| {
+        let mut objects = std::iter::once(&finding.object).chain(&finding.aliases);
+        objects.any(|object| object.is(key) || others.contains(object))
+    })
 }
 
 /// Describes each word in an accept annotation that accepts nothing.

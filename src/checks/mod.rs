@@ -61,6 +61,7 @@ pub(crate) fn new_finding(
         is_minor: false,
         is_probe_ignored: false,
         waits_by_design: false,
+        waits_only_for_taint: false,
         is_covered: false,
         is_about_unread_lists: false,
         statement: None,
@@ -73,7 +74,9 @@ pub(crate) fn new_finding(
         harm: Harm::UNRATED,
         unknown_directories: Vec::new(),
         occasion: String::new(),
+        hazard: None,
         accepted: false,
+        limit: None,
         location: None,
         values_key: None,
     }

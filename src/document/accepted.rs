@@ -75,6 +75,17 @@ impl AcceptRule {
         }
     }
 
+    /// Returns the rule for the other code of a workload with one replica, which states the same fact.
+    pub(crate) fn twin(&self) -> Option<Self> {
+        let Self::Code { code, target } = self else { return None };
+        let code = match code {
+            Code::SingleReplica => Code::BelowHaReplicas,
+            Code::BelowHaReplicas => Code::SingleReplica,
+            _ => return None,
+        };
+        Some(Self::Code { code, target: target.clone() })
+    }
+
     /// Returns whether the rule accepts the finding.
     pub fn matches(&self, finding: &Finding) -> bool {
         let mut objects = std::iter::once(&finding.object).chain(&finding.aliases);
@@ -88,7 +99,7 @@ impl AcceptRule {
 }
 
 impl Target {
-    fn covers(&self, object: &ObjectRef) -> bool {
+    pub(crate) fn covers(&self, object: &ObjectRef) -> bool {
         let is_in = |namespace: &str| object.namespace.as_deref() == Some(namespace);
         match self {
             Self::All => true,
@@ -116,7 +127,14 @@ impl fmt::Display for AcceptRule {
     }
 }
 
+/// Returns the flag that accepts a code for one object, and so for none that has it later.
+pub(crate) fn accept_flag(code: Code, object: &ObjectRef) -> String {
+    format!("--accept {}={}", code.as_str(), object.name)
+}
+
 /// Returns the findings that would affect the verdict if the user had not accepted them.
 pub(crate) fn accepted_findings(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
-    findings.iter().filter(|finding| finding.accepted && finding.severity > Severity::Info)
+    findings.iter().filter(|finding| {
+        finding.accepted && finding.severity > Severity::Info && finding.limit.is_none()
+    })
 }

@@ -11,6 +11,7 @@ use crate::document::fix::FixId;
 use crate::document::header::Header;
 use crate::document::helm_values::HelmSetting;
 use crate::document::risk::{Cause, Risk};
+use crate::document::stuck::FailedNode;
 use crate::document::values_file::ValuesFile;
 
 use crate::kubernetes::workloads::WorkloadKey;
@@ -37,14 +38,17 @@ pub struct Audit {
     pub values_files: Option<Vec<ValuesFile>>,
     /// The problems that no listed fix prevents, worst first.
     pub remaining: Vec<Problem>,
-    /// The outages that are by design.
+    /// The problems that are limits.
     pub unavoidable: Vec<Problem>,
     /// Every workload, worst first.
     pub workloads: Vec<WorkloadAudit>,
-    /// The findings that count, grouped by cause. The most harmful risk comes first.
+    /// The findings that count, grouped by cause. The most harmful risk comes first, and limits last.
     pub risks: Vec<Risk>,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,
+    /// The dead nodes that keep a workload down until somebody releases their pods.
+    #[serde(skip)]
+    pub failed_nodes: Vec<FailedNode>,
     /// Whether the user has named the workloads.
     #[serde(skip)]
     pub is_named: bool,
@@ -157,6 +161,9 @@ pub struct WorkloadAudit {
     /// The name that people know it by: for the ReplicaSet of an Argo Rollout, that of the Rollout.
     #[serde(skip)]
     pub title: String,
+    /// The number of nodes that run its pods.
+    #[serde(skip)]
+    pub node_count: usize,
     /// The details of the three verdicts.
     #[serde(skip)]
     pub cells: [AuditCell; 3],
@@ -182,12 +189,14 @@ pub struct AuditCell {
     pub worst: Option<Box<Finding>>,
     /// The worst finding that would count, if the user had not accepted it.
     pub accepted: Option<Box<Finding>>,
+    /// The worst limit that the user has not accepted.
+    pub limit: Option<Box<Finding>>,
 }
 
 impl AuditCell {
-    /// Returns the worst that happens, whether or not it is accepted.
+    /// Returns the worst that happens, whether or not it counts.
     pub(crate) fn outcome(&self) -> Option<&Finding> {
-        let findings = [&self.accepted, &self.worst].into_iter().flatten();
+        let findings = [&self.limit, &self.accepted, &self.worst].into_iter().flatten();
         findings.map(|finding| &**finding).max_by_key(|finding| finding.severity)
     }
 

@@ -26,6 +26,26 @@ pub(crate) struct ComparableResult {
     #[serde(default)]
     nodes: Vec<ComparableNode>,
     findings: Vec<ComparableFinding>,
+    #[serde(default)]
+    risks: Vec<ComparableRisk>,
+}
+
+#[derive(Debug, Deserialize)]
+struct ComparableRisk {
+    text: String,
+    problems: Vec<ComparableProblem>,
+}
+
+#[derive(Debug, Deserialize)]
+struct ComparableProblem {
+    code: String,
+    object: ObjectRef,
+}
+
+impl ComparableProblem {
+    fn is(&self, change: &FindingChange) -> bool {
+        cause_key(&self.code, &self.object) == cause_key(&change.code, &change.object)
+    }
 }
 
 #[derive(Debug, Deserialize)]
@@ -45,6 +65,8 @@ struct ComparableFinding {
     node: Option<String>,
     message: String,
     accepted: bool,
+    #[serde(default)]
+    limit: bool,
 }
 
 /// A problem that appeared or disappeared, regardless of which pods and nodes show it.
@@ -66,6 +88,9 @@ pub(crate) struct FindingChange {
     pub turned: Vec<String>,
     /// The problem, in one sentence.
     pub message: String,
+    /// The effect of its earlier risk, if all of that is resolved.
+    #[serde(skip)]
+    pub risk: Option<String>,
 }
 
 /// The differences from an earlier result, requested with `--since`.
@@ -87,7 +112,7 @@ impl ResultDiff {
     /// Returns the problems that appeared or were resolved between `before` and `now`.
     pub(crate) fn between(before: &ComparableResult, now: &ComparableResult) -> Self {
         let is_actionable = |finding: &&ComparableFinding| {
-            !finding.accepted && finding.severity != Severity::Unknown
+            !finding.accepted && !finding.limit && finding.severity != Severity::Unknown
         };
         let appeared = now
             .findings_above_info()
@@ -99,19 +124,34 @@ impl ResultDiff {
                 && now.proves_resolved(finding)
                 && !now.newly_blocks(before, finding)
         });
+        let mut gone = group_by_cause(resolved, |node| {
+            before.drain_is_blocked(node) && now.drain_finishes(node)
+        });
+        before.name_resolved_risks(&mut gone);
         Self {
             since: before.observed_at.clone(),
             new: group_by_cause(appeared, |node| {
                 before.drain_finishes(node) && now.drain_is_blocked(node)
             }),
-            gone: group_by_cause(resolved, |node| {
-                before.drain_is_blocked(node) && now.drain_finishes(node)
-            }),
+            gone,
         }
     }
 }
 
 impl ComparableResult {
+    fn name_resolved_risks(&self, gone: &mut [FindingChange]) {
+        for ComparableRisk { text, problems } in &self.risks {
+            if !problems.iter().all(|problem| gone.iter().any(|change| problem.is(change))) {
+                continue;
+            }
+            // The JSON has the effect and the cause as one text, which starts with the effect.
+            let effect = text.split_once(". ").map_or(text.as_str(), |(first, _)| first);
+            for change in gone.iter_mut().filter(|change| problems.iter().any(|it| it.is(change))) {
+                change.risk.get_or_insert_with(|| effect.to_owned());
+            }
+        }
+    }
+
     fn findings_above_info(&self) -> impl Iterator<Item = &ComparableFinding> {
         self.findings.iter().filter(|finding| finding.severity > Severity::Info)
     }
@@ -121,15 +161,19 @@ impl ComparableResult {
         self.findings_above_info().any(|finding| finding.severity == Severity::Unknown)
     }
 
+    /// A finding that counted is resolved if only a limit is left of it.
     fn has_same_cause(&self, other: &ComparableFinding) -> bool {
-        self.findings_above_info().any(|finding| finding.cause_key() == other.cause_key())
+        let mut comparable = self.findings_above_info().filter(|own| other.limit || !own.limit);
+        comparable.any(|finding| finding.cause_key() == other.cause_key())
     }
 
     /// Returns whether this result has a finding with the same cause and at least the same
-    /// severity.
+    /// severity. A limit that starts to count is new.
     fn has_finding_as_severe(&self, other: &ComparableFinding) -> bool {
         let as_bad = |finding: &ComparableFinding| {
-            finding.severity >= other.severity && finding.severity != Severity::Unknown
+            finding.severity >= other.severity
+                && finding.severity != Severity::Unknown
+                && !finding.limit
         };
         self.findings_above_info()
             .any(|finding| finding.cause_key() == other.cause_key() && as_bad(finding))
@@ -172,16 +216,22 @@ impl ComparableResult {
 }
 
 impl ComparableFinding {
-    /// Returns a key that identifies the problem even when pods move between nodes.
-    fn cause_key(&self) -> (&str, &str, Option<&str>, &str) {
-        let object = &self.object;
-        let name = match object.kind.as_str() {
-            "Pod" => strip_generated_suffixes(&object.name),
-            // Only pod names have a generated suffix to strip.
-            _ => &object.name,
-        };
-        (&self.code, &object.kind, object.namespace.as_deref(), name)
+    fn cause_key(&self) -> CauseKey<'_> {
+        cause_key(&self.code, &self.object)
     }
+}
+
+/// A code with the kind, the namespace and the name of its object.
+type CauseKey<'a> = (&'a str, &'a str, Option<&'a str>, &'a str);
+
+/// Returns a key that identifies a problem even when pods move between nodes.
+fn cause_key<'a>(code: &'a str, object: &'a ObjectRef) -> CauseKey<'a> {
+    let name = match object.kind.as_str() {
+        "Pod" => strip_generated_suffixes(&object.name),
+        // Only pod names have a generated suffix to strip.
+        _ => &object.name,
+    };
+    (code, &object.kind, object.namespace.as_deref(), name)
 }
 
 /// Strips the generated suffixes from a pod name: `web-74f7d7bd55-gq6tc` becomes `web`.
@@ -232,6 +282,7 @@ fn merge_group(
         turned: nodes.iter().filter(|node| turned(node)).cloned().collect(),
         nodes: nodes.into_iter().collect(),
         message: worst.message.clone(),
+        risk: None,
     })
 }
 

@@ -4,10 +4,12 @@ use super::phrasing::{abbreviated_sentence_list, capitalize_clause};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
+use crate::document::accepted::accept_flag;
 use crate::document::codes::Code;
 use crate::document::fix::Fix;
 use crate::document::harm::{Harm, HarmClass, NotTolerated};
 use crate::document::helm_values::HelmSetting;
+use crate::document::limit::Limit;
 use crate::document::origin::Origin;
 use crate::document::risk::Cause;
 use crate::document::script::Script;
@@ -87,9 +89,9 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// Returns the verdict for the worst finding that was not accepted.
+    /// Returns the verdict for the worst finding that counts.
     pub(crate) fn from_findings(findings: &[Finding]) -> Self {
-        let open = findings.iter().filter(|finding| !finding.accepted);
+        let open = findings.iter().filter(|finding| finding.affects_verdict());
         open.map(|finding| finding.severity).max().map_or(Self::Safe, Severity::verdict)
     }
 
@@ -285,7 +287,7 @@ pub struct Location {
 pub struct Finding {
     /// The code that `explain` and `--accept` take.
     pub code: Code,
-    /// The verdict is the worst severity among the findings that are not accepted.
+    /// The verdict is the worst severity among the findings that are neither accepted nor limits.
     pub severity: Severity,
     /// Whether it is certain to happen.
     pub certainty: Certainty,
@@ -323,6 +325,9 @@ pub struct Finding {
     /// Whether a replica waits for a node of its own, as the recommended settings intend.
     #[serde(skip)]
     pub waits_by_design: bool,
+    /// Whether the workload returns on another node, once the failed one has the out-of-service taint.
+    #[serde(skip)]
+    pub waits_only_for_taint: bool,
     /// Whether nobody notices the loss, because other pods do the work.
     #[serde(skip)]
     pub is_covered: bool,
@@ -353,11 +358,19 @@ pub struct Finding {
     /// The words before the message in an answer about many events, such as `if n1 fails, `.
     #[serde(skip)]
     pub occasion: String,
+    /// In such an answer, the cause and the workload that it shares with the rest of its risk.
+    #[serde(skip)]
+    pub hazard: Option<Box<(Cause, ObjectRef)>>,
     /// The harm, which orders findings of the same severity.
     #[serde(skip)]
     pub harm: Harm,
     /// Whether the user accepted the finding. It is then shown but excluded from the verdict.
     pub accepted: bool,
+    /// Whether it is a limit, which the user cannot remove; absent if not. It is then shown but excluded
+    /// from the verdict. Only `audit`, `verify` and `placement` have limits.
+    #[serde(skip_serializing_if = "Option::is_none", serialize_with = "Limit::serialize_presence")]
+    #[cfg_attr(test, schemars(with = "Option<bool>"))]
+    pub limit: Option<Limit>,
     /// The position in a file that the finding refers to; absent if there is none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub location: Option<Location>,
@@ -471,9 +484,15 @@ impl Finding {
         Self { remedy, fix, ..self }
     }
 
+    /// Sets a step in words, and offers to accept exactly this finding instead.
+    pub(crate) fn avoid_or_accept(self, step: &str) -> Self {
+        let flag = accept_flag(self.code, &self.object);
+        self.with_remedy(Remedy::new(format!("{step}, or use {flag} if that is intended")))
+    }
+
     /// Returns whether the finding counts against the verdict.
     pub fn affects_verdict(&self) -> bool {
-        self.severity > Severity::Info && !self.accepted
+        self.severity > Severity::Info && !self.accepted && self.limit.is_none()
     }
 
     /// Returns the code and object of each finding that counts against the verdict.

@@ -7,7 +7,8 @@ use std::sync::Arc;
 use serde::{Serialize, Serializer};
 
 use super::accepted::AcceptRule;
-use super::finding::{Advice, Finding, Verdict};
+use super::finding::{Advice, Finding, Severity, Verdict};
+use super::limit::Limit;
 
 /// A list that is always sorted, worst first, and in which the user's accept rules are applied.
 /// Flattened into a document, it is serialized as `verdict` and `findings`.
@@ -39,6 +40,14 @@ impl Findings {
 
     pub fn retain(&mut self, keep: impl FnMut(&Finding) -> bool) {
         self.list.retain(keep);
+    }
+
+    /// Makes a limit of each finding for which `find` returns one.
+    pub(crate) fn mark_limits(&mut self, find: impl Fn(&Finding) -> Option<Limit>) {
+        for finding in &mut self.list {
+            finding.limit = finding.limit.or_else(|| find(finding));
+        }
+        sort_findings(&mut self.list);
     }
 
     /// Reorders the findings of each severity.
@@ -76,10 +85,12 @@ impl Findings {
 }
 
 /// Sorts findings worst first, then by code, object and node. Those in files keep their order.
+/// Limits stand between the findings that count and the notes.
 pub(crate) fn sort_findings(findings: &mut [Finding]) {
     fn key(finding: &Finding) -> impl Ord {
         let order = (Reverse(finding.harm), finding.code.as_str(), &finding.object, &finding.node);
-        (Reverse(finding.severity), finding.location.is_none().then_some(order))
+        let is_risk = finding.severity > Severity::Info && finding.limit.is_none();
+        (Reverse((is_risk, finding.severity)), finding.location.is_none().then_some(order))
     }
     findings.sort_by(|one, other| key(one).cmp(&key(other)));
 }
@@ -115,7 +126,7 @@ impl<'a> IntoIterator for &'a Findings {
 struct FindingsFields<'a> {
     /// The overall result.
     verdict: Verdict,
-    /// Findings, worst first.
+    /// Findings, worst first. Limits follow those that count.
     findings: &'a [Finding],
 }
 
@@ -142,7 +153,7 @@ mod tests {
     use crate::checks::{new_finding, object_ref};
     use crate::document::accepted::Target;
     use crate::document::codes::Code;
-    use crate::document::finding::{Certainty, Severity};
+    use crate::document::finding::Certainty;
 
     #[test]
     fn an_added_finding_is_sorted_and_accepted() {

@@ -33,6 +33,7 @@ pub mod header;
 pub mod helm_values;
 pub mod kubectl;
 pub(crate) mod leases;
+pub mod limit;
 pub(crate) mod models;
 pub(crate) mod no_fix_reason;
 pub(crate) mod node_failure;

@@ -13,6 +13,7 @@ use super::fix::{Applicability, Cost, Fix};
 use super::harm::{Harm, HarmClass};
 use super::helm_values::{HelmSetting, ReleaseValues};
 use super::kubectl::CommandBuilder;
+use super::limit::Limit;
 use super::phrasing::{abbreviated_sentence_list, distinct_names};
 use crate::document::origin::Fault;
 use crate::document::phrasing::singular_or_plural;
@@ -149,7 +150,7 @@ pub(crate) type Rank = (HarmClass, bool, bool, Severity, Certainty, bool, bool, 
 
 impl Problem {
     pub(crate) fn is_unsafe(&self) -> bool {
-        self.finding.severity == Severity::Unsafe && !self.finding.accepted
+        self.finding.severity == Severity::Unsafe && self.finding.affects_verdict()
     }
 
     /// Returns the rank that orders problems and risks in every command.
@@ -258,6 +259,10 @@ pub struct Risk {
     pub cause: Cause,
     /// The worst severity of its findings.
     pub severity: Severity,
+    /// Whether its findings are limits, which do not count against the verdict; absent if not.
+    #[serde(skip_serializing_if = "Option::is_none", serialize_with = "Limit::serialize_presence")]
+    #[cfg_attr(test, schemars(with = "Option<bool>"))]
+    pub limit: Option<Limit>,
     /// The worst effect and its cause, in words.
     #[cfg_attr(test, schemars(with = "String"))]
     pub text: Statement,
@@ -399,6 +404,9 @@ pub struct Cure {
     /// The finding whose remedy it repeats, if it was not simulated.
     #[serde(skip)]
     pub advised_by: Option<FindingKey>,
+    /// For an outage that no change removes: the commands that accept it in every answer.
+    #[serde(skip)]
+    pub annotations: Vec<PlanCommand>,
     /// Whether it is the whole plan of a drain.
     #[serde(skip)]
     pub is_whole_plan: bool,

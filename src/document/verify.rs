@@ -41,7 +41,7 @@ pub struct Verification {
     /// Whether the cluster is known to have exactly one node.
     #[serde(skip)]
     pub single_node: bool,
-    /// The findings that count against the verdict, grouped by cause, worst first.
+    /// The findings that count against the verdict, grouped by cause, worst first. Limits come last.
     pub risks: Vec<Risk>,
     /// Checks that could not be made.
     pub not_assessed: Vec<NotAssessed>,

@@ -19,7 +19,7 @@ pub struct View<T> {
     pub header: Header,
     #[serde(flatten)]
     pub findings: Findings,
-    /// The findings that count against the verdict, grouped by cause, worst first.
+    /// The findings that count against the verdict, grouped by cause, worst first. Limits come last.
     pub risks: Vec<Risk>,
     #[serde(flatten)]
     pub rows: T,

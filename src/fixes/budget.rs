@@ -345,11 +345,15 @@ pub(super) fn of_workload<'a>(
 /// Returns a PDB for a Deployment or a StatefulSet that allows one eviction at a time.
 ///
 /// # Errors
-/// Fails if it has or may have a PDB, because two fail every eviction.
+/// Fails if it has or may have a PDB, because two fail every eviction. Also fails for a part of
+/// GPUStack whose chart renders none, because the next version may.
 pub(crate) fn create(context: FixContext<'_>, key: &WorkloadKey) -> Result<Fix, Blocker> {
     let fix = create_only(context, key, None)?;
     match Recommended::find(context, key) {
         Some(own) if own.recommendation.subject.keys.budget.is_some() => own.fix(Field::Budget),
+        _ if super::owner::is_in_gpustacks_charts(context.snapshot, key) => {
+            Err(Blocker::NoHelmValue)
+        }
         _ => Ok(fix),
     }
 }

@@ -2,12 +2,14 @@
 
 use crate::catalog::charts::Chart;
 use crate::catalog::{operators, scalable};
-use crate::cluster::objects::{Meta, OPENSHIFT_RELEASE_ANNOTATION, OwnedField};
+use crate::cluster::objects::{Meta, OPENSHIFT_RELEASE_ANNOTATION, OwnedField, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::fix::NextApply;
 use crate::document::helm_values::ReleaseRef;
-use crate::gpustack::serving;
+use crate::gpustack::components::ComponentId;
+use crate::gpustack::node_agents::NodeAgent;
 use crate::gpustack::setting::RELEASE_NAME_ANNOTATION;
+use crate::gpustack::{install, serving};
 use crate::kubernetes::workloads::{WorkloadKey, pod_template};
 
 use super::{Blocker, Cost, FixContext};
@@ -81,6 +83,36 @@ impl Owner {
             Self::Operator(owner) => Err(Blocker::Operator { owner, field }),
             Self::Platform(owner) => Err(Blocker::Platform { owner, field }),
         }
+    }
+}
+
+/// Returns whether one of GPUStack's charts renders a workload, whichever tool has applied it.
+pub(crate) fn is_in_gpustacks_charts(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
+    let (namespace, name) = (key.namespace.as_str(), key.name.as_str());
+    let find_install = || install::find(snapshot, None, Some(namespace));
+    match key.kind {
+        _ if serving::identify_component(snapshot, key).is_some() => true,
+        WorkloadKind::Deployment => {
+            snapshot
+                .deployments
+                .find(namespace, name)
+                .and_then(ComponentId::from_deployment)
+                .is_some()
+                && FixContext::new(snapshot, find_install().single()).component(key).is_some()
+        }
+        WorkloadKind::DaemonSet => {
+            match snapshot.daemon_sets.find(namespace, name).and_then(NodeAgent::from_daemon_set) {
+                Some(NodeAgent::Worker | NodeAgent::DeviceManager | NodeAgent::ModelManager) => {
+                    true
+                }
+                // Other charts install these, too.
+                Some(NodeAgent::NfdWorker | NodeAgent::NfsPlugin | NodeAgent::S3Plugin) => {
+                    find_install().single().is_some_and(|found| found.uses_namespace(namespace))
+                }
+                None => false,
+            }
+        }
+        _ => false,
     }
 }
 

@@ -97,7 +97,9 @@ impl<'a> Recommended<'a> {
 
     fn target_of_serving_part(context: FixContext<'_>, key: &WorkloadKey) -> Option<Target> {
         serving::identify_component(context.snapshot, key)?;
-        let (name, namespace) = serving::find_release(context.snapshot)?;
+        let releases = serving::find_releases(context.snapshot);
+        let own = releases.iter().find(|(_, namespace)| *namespace == key.namespace);
+        let (name, namespace) = *own.or(releases.first())?;
         let release = ReleaseRef { name: name.to_owned(), namespace: namespace.to_owned() };
         if context.installs.iter().any(|install| install.is_subchart && install.takes_values()) {
             Some(Target::Operator(release, ""))

@@ -2,10 +2,15 @@
 //!
 //! A command that changes an object's spec is withheld if the object's owner would revert it.
 
+use std::collections::BTreeSet;
+
 use crate::catalog::drainers;
+use crate::catalog::operators;
+use crate::cluster::objects::ACCEPT_ANNOTATION;
 use crate::cluster::objects::{HorizontalPodAutoscaler, Meta, Node};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
+use crate::document::codes::Code;
 use crate::document::finding::ObjectRef;
 use crate::document::finding::Remedy;
 use crate::document::kubectl::CommandBuilder;
@@ -75,6 +80,30 @@ pub(crate) fn annotate_pod(
 ) -> PlanAction {
     let flags: &[&str] = if overwrite { &["--overwrite"] } else { &[] };
     kubectl([&["annotate", "pod", name, entry], flags, &["-n", namespace]].concat())
+}
+
+/// Adds codes to the accept annotation of a workload, unless its owner may remove that again.
+pub(crate) fn accept_outages(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    codes: &BTreeSet<Code>,
+) -> Option<PlanAction> {
+    let meta = operators::workload_metadata(context.snapshot, key)?;
+    if !matches!(Owner::of_workload(context, key), Owner::Nobody | Owner::GpuStack | Owner::Helm(_))
+    {
+        return None;
+    }
+
+    let old = meta.annotations.get_str(ACCEPT_ANNOTATION);
+    let kept = old.into_iter().flat_map(|text| text.split(',')).map(str::trim);
+    let mut words: BTreeSet<&str> = kept.filter(|word| !word.is_empty()).collect();
+    words.extend(codes.iter().map(|code| code.as_str()));
+    let words: Vec<&str> = words.into_iter().collect();
+    let entry = format!("{ACCEPT_ANNOTATION}={}", words.join(","));
+
+    let reference = format!("{}/{}", key.kind.as_str().to_lowercase(), key.name);
+    let flags: &[&str] = if old.is_some() { &["--overwrite"] } else { &[] };
+    Some(kubectl([&["annotate", &reference, "-n", &key.namespace, &entry], flags].concat()))
 }
 
 pub(crate) fn wait_for_job(job: &Meta) -> PlanAction {

@@ -103,20 +103,14 @@ pub fn find<'a>(
     if let Err(missing) = read {
         return Installations::Unknown(missing);
     }
-    let mut installs: Vec<Install<'a>> = find_all(snapshot)
-        .into_iter()
-        .filter(|install| release.is_none_or(|release| install.release == release))
-        .filter(|install| namespace.is_none_or(|namespace| install.uses_namespace(namespace)))
-        .collect();
+    let is_meant = |install: &Install<'_>| {
+        release.is_none_or(|release| install.release == release)
+            && namespace.is_none_or(|namespace| install.uses_namespace(namespace))
+    };
+    let mut installs: Vec<Install<'a>> = find_all(snapshot).into_iter().filter(is_meant).collect();
     if installs.is_empty() {
-        installs.extend(
-            find_standalone_chart(snapshot)
-                .into_iter()
-                .filter(|install| release.is_none_or(|release| install.release == release))
-                .filter(|install| {
-                    namespace.is_none_or(|namespace| install.uses_namespace(namespace))
-                }),
-        );
+        let mut servers = find_standalone_charts(snapshot);
+        installs.extend(servers.find(is_meant));
     }
     match installs.len() {
         0 => Installations::None,
@@ -126,16 +120,14 @@ pub fn find<'a>(
 }
 
 /// Finds GPUStack's own chart installed without the operator: the server and its companions.
-fn find_standalone_chart(snapshot: &Snapshot) -> Option<Install<'_>> {
-    let (release, namespace) = serving::find_release(snapshot)?;
-    let components = Vec::new();
-    Some(Install {
+fn find_standalone_charts(snapshot: &Snapshot) -> impl Iterator<Item = Install<'_>> {
+    serving::find_releases(snapshot).into_iter().map(|(release, namespace)| Install {
         release,
         namespace,
         chart_version: None,
         mode: InstallMode::ServerOnly,
         is_subchart: true,
-        components,
+        components: Vec::new(),
         separate: Vec::new(),
         snapshot_address: address_of(snapshot),
         recommendations: OnceLock::new(),
@@ -465,7 +457,7 @@ impl<'a> Install<'a> {
     /// Returns whether a GPUStack server in another cluster installed the chart here
     /// (`gpustack/k8s/values.py`, `_merge_helm_values`).
     pub(crate) fn is_registered_remotely(&self, snapshot: &Snapshot) -> bool {
-        self.is_subchart && serving::find_release(snapshot).is_none()
+        self.is_subchart && serving::find_releases(snapshot).is_empty()
     }
 
     /// Returns the Deployment of a component, if the installation has it.

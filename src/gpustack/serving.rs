@@ -117,6 +117,10 @@ pub(crate) fn identify_component(
     }
 }
 
+pub(crate) fn is_server_workload(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
+    matches!(identify_component(snapshot, key), Some(ServingComponent::Server { .. }))
+}
+
 /// Returns the name of the server's StatefulSet in a namespace.
 pub(crate) fn server_name(snapshot: &Snapshot, namespace: &str) -> Option<String> {
     let mut sets = snapshot.stateful_sets.loaded_in_namespace(namespace).iter();
@@ -165,14 +169,19 @@ fn chart_only_workloads(snapshot: &Snapshot) -> impl Iterator<Item = &Meta> {
     servers.map(|set| &set.metadata).chain(plugins.map(|deployment| &deployment.metadata))
 }
 
-/// Returns the release and namespace of GPUStack's own chart, if it is installed.
-pub(crate) fn find_release(snapshot: &Snapshot) -> Option<(&str, &str)> {
-    let first = chart_only_workloads(snapshot).next()?;
-    let instance = first.labels.get_str(INSTANCE_LABEL);
-    let release = instance
-        .or_else(|| first.annotations.get_str("meta.helm.sh/release-name"))
-        .unwrap_or("gpustack");
-    Some((release, first.namespace.as_str()))
+/// Returns the release and namespace of each installation of GPUStack's own chart.
+pub(crate) fn find_releases(snapshot: &Snapshot) -> Vec<(&str, &str)> {
+    let mut releases: Vec<(&str, &str)> = Vec::new();
+    for meta in chart_only_workloads(snapshot) {
+        let release = (meta.labels.get_str(INSTANCE_LABEL))
+            .or_else(|| meta.annotations.get_str("meta.helm.sh/release-name"))
+            .unwrap_or("gpustack");
+        // The chart's objects have fixed names, so a namespace holds only one release.
+        if releases.iter().all(|(_, namespace)| meta.namespace != *namespace) {
+            releases.push((release, meta.namespace.as_str()));
+        }
+    }
+    releases
 }
 
 /// Returns whether any part of GPUStack runs in the cluster, even just a worker of a remote server.
@@ -237,8 +246,8 @@ mod tests {
             identify("Deployment", "ai", "mine-higress-plugins"),
             Some(ServingComponent::PluginServer)
         );
-        assert_eq!(find_release(&cluster), Some(("mine", "ai")));
+        assert_eq!(find_releases(&cluster), [("mine", "ai")]);
         let others = snapshot(&deployment("higress-gateway", "web", "higress-gateway"));
-        assert!(!is_gpustack_present(&others) && find_release(&others).is_none());
+        assert!(!is_gpustack_present(&others) && find_releases(&others).is_empty());
     }
 }

@@ -228,7 +228,7 @@ impl Recommendation {
         } else if self.subject.key.is_some() {
             format!("To accept that, use --accept replicas-share-node={name}")
         } else {
-            "To accept that, use --accept replicas-share-node".to_owned()
+            "To accept that, use --accept replicas-share-node=NAME".to_owned()
         };
         Some(format!("the replicas of {name} may share a node, because {reason}. {step}"))
     }

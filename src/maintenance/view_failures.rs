@@ -21,11 +21,12 @@ use crate::document::requests;
 use crate::document::risk::Cause;
 use crate::fixes::lasting;
 use crate::gpustack::install::Install;
+use crate::gpustack::serving;
 use crate::remediation::lasting::SimulatedProblems;
-use crate::remediation::lasting::events::{self, Depth, Evaluator, Event, Outcomes};
+use crate::remediation::lasting::events::{self, Evaluator, Event, Outcomes};
 use crate::remediation::repaired::Faults;
-use crate::remediation::risks::causes;
 use crate::remediation::risks::text::finding_with_occasion;
+use crate::remediation::risks::{causes, limits};
 use crate::simulation::eviction::model::Effort;
 use crate::simulation::independent::evaluate_each;
 
@@ -106,7 +107,8 @@ impl Failures {
             all.gaps.extend(result.gaps);
             all.unread_volumes.extend(result.unread_volumes);
         }
-        all.outages = covered_outages(&all.outcomes, components, control_plane);
+        limits::mark(snapshot, &mut all.outcomes);
+        all.outages = covered_outages(snapshot, &all.outcomes, components, control_plane);
 
         all.faults = Faults::new(&view.findings);
         all.faults.claim_unrepaired(&mut all.outages);
@@ -114,18 +116,18 @@ impl Failures {
             let mut affected = all.outcomes.keys().cloned().collect();
             all.faults.retain_affected(snapshot, &mut affected);
             let evaluator = Evaluator::new(options, install, None);
-            let (after, _) = evaluator.evaluate(&repaired, &affected, Depth::Full);
+            let after = evaluator.evaluate_with_limits(&repaired, &affected);
             let compared = all.outages.iter_mut().filter(|outage| {
                 affected.contains(&Event::Failure(outage.node.iter().cloned().collect()))
             });
             all.faults.claim(compared, &after);
-            all.after_repair = covered_outages(&after, components, control_plane);
+            all.after_repair = covered_outages(snapshot, &after, components, control_plane);
 
             if !all.outages.iter().chain(&all.after_repair).any(Problem::is_unsafe)
                 && let Some(partly) = all.faults.repair_all_but_nodes(snapshot)
             {
-                let (after, _) = evaluator.evaluate(&partly, &affected, Depth::Full);
-                let outages = covered_outages(&after, components, control_plane);
+                let after = evaluator.evaluate_with_limits(&partly, &affected);
+                let outages = covered_outages(snapshot, &after, components, control_plane);
                 all.after_repair.extend(outages.into_iter().filter(Problem::is_unsafe));
             }
         }
@@ -205,9 +207,11 @@ impl Failures {
             problem.finding.accepted |= !stops_others && accepted.contains(&problem.subject);
             // No layout helps a cluster of one node.
             if view.single_node {
-                problem.finding.severity = Severity::Info;
+                (problem.finding.severity, problem.finding.limit) = (Severity::Info, None);
             }
         }
+        limits::mark_replicas(&mut view.findings, &outages);
+        limits::mark_replicas(&mut view.findings, &after_repair);
         let known = view.findings.iter().chain(outages.iter().map(|problem| &*problem.finding));
         let hidden = self.faults.hidden(after_repair, known);
         outages.retain(|outage| {
@@ -252,6 +256,7 @@ impl Failures {
 }
 
 fn covered_outages(
+    snapshot: &Snapshot,
     outcomes: &Outcomes,
     components: &[ComponentPlacement],
     control_plane: ControlPlaneScope,
@@ -267,9 +272,16 @@ fn covered_outages(
     };
     let is_outage = |code| !NO_OUTAGE.contains(&code) && !requests::CODES.contains(&code);
 
-    let all = outcomes.values().flatten();
+    // That is why its outage is no limit.
+    let loses_servers_data = |problem: &Problem| {
+        problem.code == Code::LocalData
+            && problem.finding.affects_verdict()
+            && serving::is_server_workload(snapshot, &causes::workload_key(&problem.subject))
+    };
+
+    let all = outcomes.values().flatten().filter(|problem| is_covered(problem));
     let mut outages: Vec<&Problem> =
-        all.filter(|problem| is_outage(problem.code) && is_covered(problem)).collect();
+        all.filter(|problem| is_outage(problem.code) || loses_servers_data(problem)).collect();
     outages.sort_by_cached_key(|problem| {
         Reverse((problem.finding.affects_verdict(), problem.finding.severity, problem.rank()))
     });

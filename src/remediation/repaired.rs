@@ -203,7 +203,8 @@ impl Faults {
         mut repaired: Vec<Problem>,
         known: impl Iterator<Item = &'f Finding>,
     ) -> Vec<Problem> {
-        let worst = known.filter(|finding| !finding.accepted).map(|finding| finding.severity).max();
+        let worst =
+            known.filter(|finding| finding.affects_verdict()).map(|finding| finding.severity).max();
         repaired.retain(|Problem { finding, .. }| {
             finding.affects_verdict()
                 && finding.severity != Severity::Unknown
@@ -271,6 +272,7 @@ fn grade(problem: &Problem) -> (Severity, bool) {
 fn blame(problem: &mut Problem, fault: &Finding) {
     let Some(origin) = fault.origin.as_deref() else { return };
     problem.cause = Cause::Broken(origin.fault);
+    problem.finding.limit = None;
     problem.finding.origin = Some(Box::new(Origin { is_consequence: true, ..origin.clone() }));
     if fault.fix.is_some() {
         problem.finding.fix.clone_from(&fault.fix);

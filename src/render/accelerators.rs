@@ -11,26 +11,21 @@ impl view::ViewContent for Accelerators {
     const TITLE: &str = "Accelerators";
 
     fn healthy_headline(doc: &AcceleratorStatus) -> String {
-        match doc.nodes.len() {
-            0 => "No node advertises GPUs or other accelerators".to_owned(),
-            _ if doc.nodes.iter().all(|node| node.workloads.is_empty()) => {
-                "No running pod requests accelerators".to_owned()
-            }
-            _ if doc
-                .nodes
-                .iter()
-                .flat_map(|node| &node.workloads)
-                .all(|workload| workload.room_elsewhere == "yes") =>
-            {
-                "Every pod with accelerators fits on another node".to_owned()
-            }
-            _ => "Some pods with accelerators may not move to another node (see FITS ELSEWHERE)"
-                .to_owned(),
+        let mut workloads = doc.nodes.iter().flat_map(|node| &node.workloads);
+        if workloads.all(|workload| workload.room_elsewhere == "yes") {
+            "Every pod with accelerators fits on another node".to_owned()
+        } else {
+            "Some pods with accelerators may not move to another node (see FITS ELSEWHERE)"
+                .to_owned()
         }
     }
 
     fn why_nothing_was_checked(doc: &AcceleratorStatus) -> Option<String> {
-        doc.nodes.is_empty().then(|| "no node advertises GPUs or other accelerators".to_owned())
+        if doc.nodes.is_empty() {
+            return Some("no node advertises GPUs or other accelerators".to_owned());
+        }
+        let is_idle = doc.nodes.iter().all(|node| node.workloads.is_empty());
+        is_idle.then(|| "no running pod requests accelerators".to_owned())
     }
 
     fn tables(doc: &AcceleratorStatus, wide: bool) -> Vec<Listing> {

@@ -1,10 +1,11 @@
 //! The parts of a page that follow from what all documents with findings have.
 //!
-//! `blocks`, `steps` and `limits` add the risks, the fixes and the footer to [`Answer`].
+//! `blocks`, `steps` and `footer` add the risks, the fixes and the footer to [`Answer`].
 
 use crate::document::accepted::accepted_findings;
 use crate::document::finding::{Finding, NotAssessed, Severity, Verdict};
 use crate::document::header::Header;
+use crate::document::limit::Limit;
 use crate::document::phrasing::{pluralize, singular_or_plural};
 use crate::document::risk::Risk;
 
@@ -22,6 +23,7 @@ pub(super) struct Answer<'a> {
     pub findings: &'a [Finding],
     /// Worst first.
     pub risks: &'a [Risk],
+    pub limits: &'a [Risk],
     pub not_assessed: &'a [NotAssessed],
     pub options: &'a PageOptions,
     /// The words for what is not known, if the command has better ones than the finding.
@@ -37,11 +39,12 @@ impl<'a> Answer<'a> {
         options: &'a PageOptions,
     ) -> Self {
         let verdict = Verdict::from_findings(findings);
-        Self { header, verdict, findings, risks, not_assessed, options, unknown: None }
+        let (risks, limits) = risks.split_at(risks.partition_point(|risk| risk.limit.is_none()));
+        Self { header, verdict, findings, risks, limits, not_assessed, options, unknown: None }
     }
 
     /// Returns the risks that count against the verdict.
-    pub(super) fn counted_risks(self) -> impl Iterator<Item = &'a Risk> {
+    pub(super) fn counted_risks(self) -> impl Iterator<Item = &'a Risk> + Clone {
         self.risks.iter().filter(|risk| risk.severity > Severity::Info)
     }
 
@@ -57,8 +60,31 @@ impl<'a> Answer<'a> {
         let mut label = Label::new(self.verdict, self.has_accepted());
         if self.options.gate == Gate::Passed {
             (label.text, label.tint) = ("PASSED".to_owned(), Tint::Risk);
+        } else if self.has_only_limits() {
+            "OK".clone_into(&mut label.text);
         }
-        Some(Label { outage: self.describe_outages(), ..label })
+        Some(Label {
+            outage: self.describe_outages(),
+            source: self.name_cluster_and_date(),
+            ..label
+        })
+    }
+
+    pub(super) fn has_only_limits(self) -> bool {
+        self.verdict == Verdict::Safe && !self.limits.is_empty() && !self.has_accepted()
+    }
+
+    /// Counts the limits, as a sentence.
+    pub(super) fn describe_limits(self) -> String {
+        let count = self.limits.len();
+        let are_of_chart =
+            self.limits.iter().all(|risk| risk.limit != Some(Limit::PlatformWorkload));
+        format!(
+            "{}{} {}",
+            pluralize(count, "limit"),
+            if are_of_chart { " of GPUStack's chart" } else { "" },
+            singular_or_plural(count, "remains", "remain")
+        )
     }
 
     /// Like [`Self::label`]. If there was nothing to check, it does not call that safe.

@@ -11,14 +11,14 @@ use crate::document::finding::{Finding, Severity, Verdict};
 use crate::document::phrasing::{
     abbreviated_sentence_list, format_object, pluralize, singular_or_plural, with_period,
 };
-use crate::document::risk::CureKind;
+use crate::document::risk::Risk;
 use crate::render::answer::{Answer, NOTHING_CHECKED};
 use crate::render::blocks::MAX_WHOLE_BLOCKS;
 use crate::render::options::PageOptions;
 use crate::render::page::{Listing, Page, Report, RiskBlock, Size, Step};
 use crate::render::prometheus::{self, Gauge};
 use crate::render::risks::describe_case;
-use crate::render::steps::{Fixes, generate_step};
+use crate::render::steps::{Fixes, generate_step, release_steps};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::view;
@@ -32,12 +32,21 @@ pub(super) fn cell(cell: &AuditCell) -> Cell {
             Cell::new("ok")
         };
     };
-    let text = format!("{}{}", effect(worst), if worst.accepted { " (accepted)" } else { "" });
+    let excuse = match worst.limit {
+        Some(_) => " (limit)",
+        None if worst.accepted => " (accepted)",
+        None => "",
+    };
+    let text = format!("{}{excuse}", effect(worst));
     if is_unknown {
         Cell::new(format!("{text}, or worse")).tinted(Some(Tint::Unknown))
     } else {
         Cell::new(text).tinted(Some(Tint::for_severity(worst.severity)))
     }
+}
+
+fn is_incident(risk: &Risk) -> bool {
+    risk.is_present() && risk.severity == Severity::Unsafe
 }
 
 impl Audit {
@@ -65,7 +74,7 @@ impl Audit {
     }
 
     /// Counts the workloads whose audit is incomplete.
-    fn describe_limits(&self) -> Vec<String> {
+    fn describe_gaps(&self) -> Vec<String> {
         let mut lines = Vec::new();
         let open = self.workloads.iter().filter(|row| row.has_gap()).count();
         if open > 0 && self.workloads.len() > 1 {
@@ -86,19 +95,21 @@ impl Audit {
     }
 
     fn summary(&self, answer: Answer<'_>) -> Option<String> {
+        if answer.has_only_limits() && self.for_verify.is_some() {
+            let limits = answer.describe_limits();
+            return Some(format!("{limits}. `verify` also asks for the recommended settings"));
+        }
         if answer.first_risk().is_none() {
             return view::summary(answer, || self.describe_safe()).pop();
         }
-        if self.for_verify.is_some() || answer.counted_risks().any(|risk| !risk.cure.is_inevitable)
-        {
-            return None;
-        }
-        let is_by_design = answer.counted_risks().all(|risk| risk.cure.kind == CureKind::ByDesign);
-        Some(if is_by_design {
-            "nothing is left to fix. The remaining risk is by design".to_owned()
-        } else {
-            "no change removes the remaining risks".to_owned()
-        })
+        let has_fix = self.for_verify.is_some()
+            || answer.counted_risks().any(|risk| !risk.cure.is_inevitable);
+        (!has_fix).then(|| "no change removes the remaining risks".to_owned())
+    }
+
+    /// Returns whether something unsafe is broken now, which makes the predictions less urgent.
+    fn has_incident(&self) -> bool {
+        self.risks.iter().any(is_incident)
     }
 
     /// Builds a row for each workload whose worst risk has no block.
@@ -152,9 +163,16 @@ impl Audit {
 
         let (mut steps, mut hint) = if self.is_named {
             answer.fix_steps(|_, risk| risk.severity > Severity::Info)
+        } else if self.has_incident() {
+            answer.fix_steps(|index, risk| {
+                index == 0 || index < MAX_WHOLE_BLOCKS && is_incident(risk)
+            })
         } else {
             answer.first_fixes()
         };
+        if !options.change.is_reviewed {
+            steps.extend(self.failed_nodes.iter().flat_map(release_steps));
+        }
         if let Some(cure) = &self.for_verify
             && answer.upgrade_step().is_none()
         {
@@ -171,7 +189,7 @@ impl Audit {
             steps.push(Step::new("To get the fixes for one workload, name it", [command]));
             hint = Some("-o html writes a report".to_owned());
         }
-        (steps.into_iter().chain(answer.accept_step()).chain(of_files).collect(), hint)
+        (steps.into_iter().chain(answer.accept_steps()).chain(of_files).collect(), hint)
     }
 
     fn at_risk(&self) -> impl Iterator<Item = &WorkloadAudit> {
@@ -181,8 +199,7 @@ impl Audit {
     fn workload_table(&self) -> Table {
         let mut table = Table::new(&["WORKLOAD", "DRAIN", "ROLLOUT", "NODE FAILS"], 4);
         let is_listed = |it: &&WorkloadAudit| {
-            it.is_at_risk()
-                || !it.accepted.is_empty()
+            it.cells.iter().any(|cell| cell.outcome().is_some())
                 || it.has_gap()
                 || it.rollout == Verdict::Unknown
         };
@@ -205,12 +222,15 @@ impl Report for Audit {
         let answer = Answer::new(&self.header, &self.findings, &self.risks, &gaps, options);
         let is_long = !options.wide && !self.is_named && answer.groups().len() > MAX_WHOLE_BLOCKS;
         let worst = answer.counted_risks().map(|risk| risk.severity).max();
+        let has_incident = self.has_incident() && !self.is_named;
         let (mut fixes, mut whole) = (Fixes::new(options), 0..MAX_WHOLE_BLOCKS);
         let mut risks = answer.risk_blocks(&mut fixes, |_, group| {
             let risk = group.risk;
             let is_worst = Some(risk.severity) == worst || risk.is_present();
-            if !is_long || group.is_urgent() || is_worst && whole.next().is_some() {
-                Size::Block
+            let can_wait = has_incident && !risk.is_present() && risk.severity != Severity::Unknown;
+            let is_whole = !is_long || group.is_urgent() || is_worst && whole.next().is_some();
+            if is_whole {
+                if can_wait { Size::Line } else { Size::Block }
             } else if is_worst || risk.severity == Severity::Unknown {
                 Size::Line
             } else {
@@ -230,20 +250,22 @@ impl Report for Audit {
             table.caption = vec![format!("{at_risk} of {all} workloads {is} at risk.")];
         }
 
+        let limits = answer.limit_blocks(&mut fixes);
         let is_note =
-            |finding: &Finding| self.risks.iter().any(|risk| risk.lead() == Some(finding));
+            |finding: &Finding| answer.risks.iter().any(|risk| risk.lead() == Some(finding));
         let mut notes = answer.note_blocks(&mut fixes, is_note);
         if !options.wide && answer.first_risk().is_some() {
             for note in notes.iter_mut().filter(|note| note.size == Size::Block) {
                 note.size = if is_long { Size::Counted } else { Size::Line };
             }
         }
+        risks.extend(limits);
         risks.extend(notes);
 
         let (steps, hint) = self.steps(answer, is_long);
         let files = self.values_files.as_deref();
         let of_files = files.into_iter().flat_map(|files| values_files::notes(files, options.wide));
-        let limits = self.describe_limits().into_iter().chain(of_files);
+        let gaps = self.describe_gaps().into_iter().chain(of_files);
         Page {
             title: match &self.header.cluster.context {
                 Some(context) => format!("Audit of {context}"),
@@ -254,7 +276,7 @@ impl Report for Audit {
             risks,
             tables: vec![table],
             steps,
-            footer: limits.map(|line| with_period(&line)).chain(answer.footer(hint)).collect(),
+            footer: gaps.map(|line| with_period(&line)).chain(answer.footer(hint)).collect(),
             picture: if options.wide { super::pictures::audit::picture(self) } else { None },
             next: files.and_then(values_files::to_do),
             ..Page::default()

@@ -15,7 +15,7 @@ use crate::text::shell::shell_quote;
 use super::answer::Answer;
 use super::options::PageOptions;
 use super::page::{Evidence, RiskBlock, Size, Step};
-use super::steps::Fixes;
+use super::steps::{Fixes, chain};
 use super::style::Tint;
 
 /// The number of risks that get a whole block without `-o wide`.
@@ -26,6 +26,9 @@ const MAX_NAMED_RISKS: usize = 30;
 
 /// The number of notes that are named without `-o wide`.
 const MAX_NAMED_NOTES: usize = 5;
+
+/// The number of workloads from which flags are shorter to review than annotations.
+const MAX_ANNOTATIONS: usize = 8;
 
 /// The risks of one block.
 pub(super) struct Group<'a> {
@@ -99,8 +102,8 @@ impl<'a> Answer<'a> {
         groups
     }
 
-    /// Returns a block for each risk, and then the notes. Without `-o wide`, those are the accepted
-    /// findings, what is broken now, and the findings that `is_shown` selects.
+    /// Returns a block for each risk and each limit, and then the notes. Without `-o wide`, those are
+    /// the accepted risks, what is broken now, and the findings that `is_shown` selects.
     pub(super) fn blocks(self, is_shown: impl Fn(&Finding) -> bool) -> Vec<RiskBlock> {
         let mut fixes = Fixes::new(self.options);
         let mut blocks = self.risk_blocks(&mut fixes, |index, group| match index {
@@ -108,8 +111,14 @@ impl<'a> Answer<'a> {
             ..MAX_NAMED_RISKS => Size::Line,
             _ => Size::Counted,
         });
+        blocks.extend(self.limit_blocks(&mut fixes));
         blocks.extend(self.note_blocks(&mut fixes, is_shown));
         blocks
+    }
+
+    pub(super) fn limit_blocks(self, fixes: &mut Fixes<'_>) -> Vec<RiskBlock> {
+        let groups = self.limits.iter().map(|risk| Group { risk, covered: Vec::new() });
+        groups.map(|group| self.block(&group, fixes).into_limit(self.options.wide)).collect()
     }
 
     pub(super) fn risk_blocks(
@@ -175,15 +184,28 @@ impl<'a> Answer<'a> {
             }
         }
 
+        let mut accepted = BTreeSet::new();
         for finding in self.findings_without_risk() {
             let is_named =
                 finding.severity > Severity::Info || finding.is_present() || is_shown(finding);
             if wide || is_named {
-                blocks.push(finding_block(finding, fixes, self.options));
+                let mut block = finding_block(finding, fixes, self.options);
+                // The worst finding of an accepted risk stands for the others.
+                if let (false, true, Some(hazard)) = (wide, finding.accepted, &finding.hazard)
+                    && !accepted.insert(hazard)
+                {
+                    block.size = Size::Counted;
+                }
+                blocks.push(block);
             }
         }
-        if !wide && blocks.len() > MAX_NAMED_NOTES + 1 {
-            let notes = blocks.iter_mut().filter(|block| block.tint == Tint::Faint);
+        if !wide
+            && blocks.iter().filter(|block| block.size != Size::Counted).count()
+                > MAX_NAMED_NOTES + 1
+        {
+            let notes = blocks
+                .iter_mut()
+                .filter(|block| block.tint == Tint::Faint && block.size != Size::Counted);
             notes.skip(MAX_NAMED_NOTES).for_each(|note| note.size = Size::Counted);
         }
         blocks
@@ -192,13 +214,13 @@ impl<'a> Answer<'a> {
     /// Returns the findings that are in no risk, worst first.
     fn findings_without_risk(self) -> Vec<&'a Finding> {
         let mut in_risks: BTreeMap<_, usize> = BTreeMap::new();
-        for problem in self.risks.iter().flat_map(|risk| &risk.problems) {
+        for problem in self.risks.iter().chain(self.limits).flat_map(|risk| &risk.problems) {
             *in_risks.entry((problem.code, &problem.object, &problem.message)).or_default() += 1;
         }
         let mut findings: Vec<&Finding> = self.findings.iter().collect();
         findings.retain(|finding| {
             match in_risks.get_mut(&(finding.code, &finding.object, &finding.message)) {
-                Some(count @ 1..) if !finding.accepted => {
+                Some(count @ 1..) if !finding.accepted || finding.limit.is_some() => {
                     *count -= 1;
                     false
                 }
@@ -211,17 +233,36 @@ impl<'a> Answer<'a> {
         findings
     }
 
-    /// Returns the flags that accept exactly the risks that no change removes, if one opens the answer.
-    pub(super) fn accept_step(self) -> Option<Step> {
-        let first = self.first_risk()?;
-        if self.options.wide || !first.cure.is_inevitable {
-            return None;
+    /// Returns the steps that accept exactly the risks that no change removes, if one opens the answer.
+    pub(super) fn accept_steps(self) -> Vec<Step> {
+        if self.options.wide || !self.first_risk().is_some_and(|risk| risk.cure.is_inevitable) {
+            return Vec::new();
         }
         let inevitable = self.counted_risks().filter(|risk| risk.cure.is_inevitable);
-        accept_flags(
-            "To accept what no change removes, add",
-            inevitable.flat_map(|risk| &risk.problems),
-        )
+        let mut commands = Vec::new();
+        for command in inevitable.clone().flat_map(|risk| &risk.cure.annotations) {
+            if !commands.contains(command) {
+                commands.push(command.clone());
+            }
+        }
+        // A change under review cannot rely on a command for the cluster.
+        if commands.len() > MAX_ANNOTATIONS || self.options.change.is_reviewed {
+            commands.clear();
+        }
+
+        let mut steps = Vec::new();
+        let mut heading = "To accept what no change removes, add";
+        if !commands.is_empty() {
+            let note = "Every check then accepts them, and so do drains".to_owned();
+            let step =
+                Step::new("To accept the outages that end by themselves", chain(&commands, None));
+            steps.push(step.with_notes([note]));
+            heading = "To accept the rest of what no change removes, add";
+        }
+        let rest =
+            inevitable.filter(|risk| commands.is_empty() || risk.cure.annotations.is_empty());
+        steps.extend(accept_flags(heading, rest.flat_map(|risk| &risk.problems)));
+        steps
     }
 }
 
@@ -252,7 +293,7 @@ pub(super) fn evidence(finding: &Finding, options: &PageOptions) -> Evidence {
     let consequence = (!finding.consequence.is_empty()).then(|| finding.consequence.clone());
     Evidence {
         code: finding.code,
-        severity: if finding.accepted { Severity::Info } else { finding.severity },
+        severity: if finding.affects_verdict() { finding.severity } else { Severity::Info },
         object: finding.object.clone(),
         subject: format_finding_subject(finding),
         message: with_period(&finding.message),

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::document::budgets::{BudgetRow, BudgetRows, BudgetView};
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, Verdict};
+use crate::document::finding::{Finding, RemedyTiming, Verdict};
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, pluralize, singular_or_plural,
 };
@@ -20,14 +20,6 @@ impl view::ViewContent for BudgetRows {
     const TITLE: &str = "PDBs";
 
     fn healthy_headline(doc: &BudgetView) -> String {
-        if let single @ 1.. = count_single_replicas(doc) {
-            return format!(
-                "No PDB blocks a drain, because GPUStack has none. {single} of its {} {} one replica, which a drain takes down. `placement` grades that",
-                pluralize(doc.components.len(), "component"),
-                singular_or_plural(single, "has", "have"),
-            );
-        }
-
         let guarding: Vec<&BudgetRow> =
             doc.budgets.iter().filter(|budget| !budget.selects.is_empty()).collect();
         let open = guarding.iter().filter(|budget| budget.allowed_now > 0).count();
@@ -65,13 +57,23 @@ impl view::ViewContent for BudgetRows {
     }
 
     fn why_nothing_was_checked(doc: &BudgetView) -> Option<String> {
+        if let single @ 1.. = count_single_replicas(doc) {
+            return Some(format!(
+                "GPUStack has no PDB. {single} of its {} {} one replica, which a drain takes down. `placement` grades that",
+                pluralize(doc.components.len(), "component"),
+                singular_or_plural(single, "has", "have"),
+            ));
+        }
+
         let why = match doc.elsewhere {
             0 => "no PDB was found".to_owned(),
             count => {
                 format!("no PDB was found here. Other namespaces have {count}, which -A shows")
             }
         };
-        (doc.budgets.is_empty() && doc.components.is_empty() && doc.unevaluated == 0).then_some(why)
+        // Replicas without a PDB are a result.
+        let is_empty = doc.budgets.is_empty() && unprotected(doc).next().is_none();
+        (is_empty && doc.unevaluated == 0).then_some(why)
     }
 
     fn tables(doc: &BudgetView, wide: bool) -> Vec<Listing> {
@@ -91,7 +93,6 @@ impl view::ViewContent for BudgetRows {
 
     fn hints(doc: &BudgetView) -> Vec<String> {
         let mut hints = Vec::new();
-        // A platform may own the PDBs of a workload, which then has no fix.
         let fixable = unprotected(doc).filter(|finding| finding.fix.is_some());
         let names: Vec<String> = fixable.map(|finding| finding.object.name.clone()).collect();
         let has_step = count_single_replicas(doc) == 0
@@ -134,8 +135,13 @@ fn count_single_replicas(doc: &BudgetView) -> usize {
     doc.components.iter().filter(|row| row.replicas == Some(1)).count()
 }
 
+/// Returns the findings about replicas that the user can give a PDB.
 fn unprotected(doc: &BudgetView) -> impl Iterator<Item = &Finding> {
-    doc.findings.iter().filter(|finding| finding.code == Code::PdbMissing && !finding.accepted)
+    doc.findings.iter().filter(|finding| {
+        finding.code == Code::PdbMissing
+            && !finding.accepted
+            && finding.remedy.timing != RemedyTiming::Never
+    })
 }
 
 fn budget_table(doc: &BudgetView, wide: bool) -> Table {

@@ -1,5 +1,7 @@
 //! Renders `--since`: the findings that are new or resolved compared with an earlier result.
 
+use std::collections::BTreeSet;
+
 use serde::Serialize;
 
 use super::blocks::{self, MAX_WHOLE_BLOCKS};
@@ -10,6 +12,7 @@ use crate::document::phrasing::{self, pluralize, singular_or_plural, with_period
 use crate::document::statement::Statement;
 use crate::render::options::PageOptions;
 use crate::render::page::{Evidence, Page, Report, RiskBlock, Size};
+use crate::render::pictures::Picture;
 use crate::render::prometheus::Gauge;
 use crate::render::style::Tint;
 
@@ -61,11 +64,14 @@ impl<D: Report> Report for DocumentWithDiff<'_, D> {
                 singular_or_plural(count, "is", "are")
             ),
         };
-        risks.extend(gone.iter().map(|change| RiskBlock {
+        let resolved = describe_resolved(gone);
+        risks.extend(resolved.iter().map(|line| RiskBlock {
             label: "resolved",
             size: Size::Line,
-            ..RiskBlock::note(describe_resolved(change))
+            ..RiskBlock::note(line)
         }));
+        let limits = full.risks.iter().filter(|risk| risk.is_limit());
+        risks.extend(limits.map(|limit| limit.clone().into_limit(options.wide)));
 
         // The gate decides on what is new, so it stands beside that.
         let gate = options.why_passed.and(full.summary.first()).cloned();
@@ -75,7 +81,10 @@ impl<D: Report> Report for DocumentWithDiff<'_, D> {
         {
             footer.push("-o wide also has the findings that are not new.".to_owned());
         }
-        let rest = if options.wide { full.clone() } else { Page::default() };
+        let mut rest = if options.wide { full.clone() } else { Page::default() };
+        if let Some(Picture::Audit(overview)) = &mut rest.picture {
+            overview.add_improvements(&resolved);
+        }
         Page {
             title: format!("{}: changes", full.title),
             label: full.label,
@@ -172,14 +181,27 @@ fn describe_new(change: &FindingChange) -> String {
     with_period(&format!("{nodes}{}", change_message(change)))
 }
 
-/// Describes a resolved finding, and names the nodes that drain again.
-fn describe_resolved(change: &FindingChange) -> String {
-    let nodes = match change.turned.as_slice() {
-        [] => String::new(),
-        [one] => format!("; {one} drains again"),
-        several => format!("; {} drain again", phrasing::describe_nodes(several)),
-    };
-    with_period(&format!("{}{nodes}", change_message(change)))
+/// Describes each resolved risk or finding once, and names the nodes that drain again.
+fn describe_resolved(gone: &[FindingChange]) -> Vec<String> {
+    let mut effects: Vec<(String, BTreeSet<String>)> = Vec::new();
+    for change in gone {
+        let effect = change.risk.clone().unwrap_or_else(|| change_message(change));
+        let turned = change.turned.iter().cloned();
+        match effects.iter_mut().find(|(known, _)| *known == effect) {
+            Some((_, nodes)) => nodes.extend(turned),
+            None => effects.push((effect, turned.collect())),
+        }
+    }
+
+    let lines = effects.into_iter().map(|(effect, nodes)| {
+        let nodes: Vec<String> = nodes.into_iter().collect();
+        with_period(&match nodes.as_slice() {
+            [] => effect,
+            [one] => format!("{effect}; {one} drains again"),
+            several => format!("{effect}; {} drain again", phrasing::describe_nodes(several)),
+        })
+    });
+    lines.collect()
 }
 
 fn change_message(change: &FindingChange) -> String {

@@ -140,7 +140,7 @@ fn count_outcomes(doc: &PerNodePreflights) -> Vec<String> {
         ([], _) if doc.nodes.len() == 1 => format!("{finish}, but is not safe"),
         ([], _) => format!("{finish}, but none is safe"),
         ([one], _) => format!("{finish}, but only {one} is safe"),
-        (safe, _) => format!("{finish}, but only {} are safe", safe.len()),
+        (safe, _) => format!("{finish}, and {} of them are safe", safe.len()),
     }]
 }
 
@@ -179,8 +179,12 @@ fn outcome_of(row: &NodePreflight) -> RowOutcome {
 
 fn suggest_first_node(doc: &PerNodePreflights) -> Option<String> {
     // Nodes are sorted worst first, so the least disruptive one is last.
-    let safe = doc.nodes.iter().rev().find(|row| row.verdict == Verdict::Safe)?;
-    Some(format!("The drain of {} is safe now.", safe.node))
+    let mut safe = doc.nodes.iter().rev().filter(|row| row.verdict == Verdict::Safe);
+    let first = &safe.next()?.node;
+    Some(match safe.next() {
+        Some(_) => format!("Of the safe drains, that of {first} disrupts the least."),
+        None => format!("The drain of {first} is safe now."),
+    })
 }
 
 fn is_not_certain_to_finish(row: &NodePreflight) -> bool {

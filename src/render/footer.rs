@@ -13,7 +13,7 @@ use super::answer::Answer;
 const MAX_JOINED_WIDTH: usize = 78;
 
 impl Answer<'_> {
-    /// Returns the limits of the answer, and then its source with a command's hints.
+    /// Returns the gaps and the assumptions of the answer, and then its source with a command's hints.
     pub(super) fn footer(self, hints: impl IntoIterator<Item = String>) -> Vec<String> {
         let wide = self.options.wide;
         let (decisive, minor): (Vec<&NotAssessed>, Vec<&NotAssessed>) =
@@ -45,6 +45,16 @@ impl Answer<'_> {
             lines.push(last);
         }
         lines.iter().map(|line| with_period(line)).collect()
+    }
+
+    /// Names the cluster and the date, for a page that is read later and elsewhere.
+    pub(super) fn name_cluster_and_date(self) -> Option<String> {
+        let (date, time) = split_time(self.header.observed_at.as_ref()?)?;
+        let cluster = &self.header.cluster;
+        Some(match cluster.context.as_ref().or(cluster.server.as_ref()) {
+            Some(name) => format!("Cluster {name}, on {date} at {time} UTC"),
+            None => format!("Snapshot of {date} {time} UTC"),
+        })
     }
 
     /// Words the risk that something was not checked. The footer has its other gaps.

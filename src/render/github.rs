@@ -1,18 +1,18 @@
-//! Renders `-o github`: findings as GitHub Actions annotations.
+//! Renders `-o github`: risks as GitHub Actions annotations.
 //!
 //! When a job prints `::warning file=…,line=…::text`, GitHub shows the text beside that line of the
 //! pull request.
 
 use std::io::{self, Write};
 
-use crate::document::codes::Code;
-use crate::document::finding::Severity;
-use crate::document::outcome::BLOCKING_CODES;
+use crate::document::finding::{Location, Severity};
+use crate::document::outcome::is_blocking;
 use crate::render::options::Gate;
 use crate::render::page::{Evidence, Page, RiskBlock, Step};
 use crate::text::escape;
 
-/// Writes an annotation for each unaccepted finding that is more severe than `info`.
+/// Writes an annotation for each risk that counts, and one more for each further line of a file that
+/// it is about. A limit is a notice.
 ///
 /// # Errors
 /// Fails if writing to `out` fails.
@@ -25,10 +25,22 @@ pub(crate) fn write(page: &Page, gate: Gate, out: &mut dyn Write) -> io::Result<
         writeln!(out, "::notice title=broken now::{}", escape_data(outage))?;
     }
     for risk in &page.risks {
+        if risk.is_limit() {
+            writeln!(out, "::notice title=limit::{}", escape_data(&risk.effect))?;
+        }
         let counted = risk.findings.iter().filter(|finding| finding.severity > Severity::Info);
-        for (index, finding) in counted.enumerate() {
-            let lines = if index == 0 { describe_risk(risk) } else { describe_more(finding, risk) };
-            write_annotation(finding, lines, gate, out)?;
+        let Some(first) = counted.clone().next() else { continue };
+        let level = level(counted.clone(), gate);
+        write_annotation(first, describe_risk(risk), level, out)?;
+
+        let mut places: Vec<&Location> = first.location.iter().collect();
+        for finding in counted {
+            if let Some(place) = &finding.location
+                && !places.contains(&place)
+            {
+                places.push(place);
+                write_annotation(finding, describe_more(finding, risk), level, out)?;
+            }
         }
     }
     Ok(())
@@ -47,20 +59,21 @@ fn describe_more(finding: &Evidence, risk: &RiskBlock) -> Vec<String> {
     std::iter::once(finding.message.clone()).chain(to_do).collect()
 }
 
+fn level<'a>(mut findings: impl Iterator<Item = &'a Evidence> + Clone, gate: Gate) -> &'static str {
+    match (gate, findings.clone().map(|finding| finding.severity).max()) {
+        (Gate::Severity, Some(Severity::Unsafe)) => "error",
+        (Gate::Blocked, _) if findings.any(|finding| is_blocking(finding.code)) => "error",
+        (Gate::Passed | Gate::Off, Some(Severity::AtRisk)) => "notice",
+        _ => "warning",
+    }
+}
+
 fn write_annotation(
     finding: &Evidence,
     mut lines: Vec<String>,
-    gate: Gate,
+    level: &str,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let blocks = BLOCKING_CODES.contains(&finding.code)
-        || matches!(finding.code, Code::RolloutStalls | Code::RolloutRejected);
-    let level = match (gate, finding.severity) {
-        (Gate::Severity, Severity::Unsafe) => "error",
-        (Gate::Blocked, _) if blocks => "error",
-        (Gate::Passed | Gate::Off, Severity::AtRisk) => "notice",
-        _ => "warning",
-    };
     write!(out, "::{level} ")?;
     match &finding.location {
         Some(place) => {
@@ -92,18 +105,18 @@ mod tests {
     use crate::render::documents;
     use crate::render::options::detail;
     use crate::render::page::Report;
+    use crate::render::style::Tint;
 
     #[test]
-    fn writes_one_annotation_per_finding() {
+    fn writes_one_annotation_per_risk() {
         for (name, doc) in documents::all() {
-            let mut out = Vec::new();
-            write(&doc.page(&detail(true)), Gate::Severity, &mut out).unwrap();
+            let (page, mut out) = (doc.page(&detail(true)), Vec::new());
+            write(&page, Gate::Severity, &mut out).unwrap();
             let text = String::from_utf8(out).unwrap();
-            let counted = doc.findings.iter().filter(|finding| finding.affects_verdict());
-            assert_eq!(text.lines().count(), counted.count(), "{name}: {text}");
-            for finding in doc.findings.iter().filter(|finding| finding.affects_verdict()) {
-                let title = format!("title={}::", finding.code.as_str());
-                assert!(text.contains(&title), "{name}: {title} in {text}");
+            let counted = page.risks.iter().filter(|risk| risk.tint != Tint::Faint);
+            assert_eq!(text.lines().count(), counted.clone().count(), "{name}: {text}");
+            for risk in counted {
+                assert!(text.contains(&escape_data(&risk.effect)), "{name}: {text}");
             }
             for line in text.lines() {
                 assert!(

@@ -118,6 +118,7 @@ impl HtmlWriter<'_> {
     }
 
     fn write_verdict(&mut self, label: &Label, page: &Page) -> io::Result<()> {
+        self.write_lines(" class=\"source\"", label.source.as_slice())?;
         writeln!(
             self.out,
             "<div class=\"headline {}\">\n<span class=\"verdict\">{}</span>\n<div>",

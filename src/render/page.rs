@@ -73,12 +73,14 @@ pub struct Label {
     pub tint: Tint,
     /// A present outage that the verdict does not grade.
     pub outage: Option<String>,
+    /// The cluster and the date, which open a page of HTML.
+    pub source: Option<String>,
 }
 
 impl Label {
     pub(crate) fn new(verdict: Verdict, has_accepted: bool) -> Self {
         let text = super::accepted::verdict_label(verdict, has_accepted).to_uppercase();
-        Self { text, tint: Tint::for_verdict(verdict, has_accepted), outage: None }
+        Self { text, tint: Tint::for_verdict(verdict, has_accepted), outage: None, source: None }
     }
 }
 
@@ -117,6 +119,9 @@ pub enum Size {
 /// The label of a block that does not count against the verdict.
 const NOTE: &str = "note";
 
+/// The label of a risk that the user cannot remove.
+const LIMIT: &str = "limit";
+
 impl RiskBlock {
     pub(crate) fn new(severity: Severity, statement: &Statement) -> Self {
         Self {
@@ -143,6 +148,19 @@ impl RiskBlock {
         Self::new(Severity::Info, &Statement::new(effect))
     }
 
+    /// Makes the block that of a limit, which is one line unless the page is `wide`.
+    pub(super) fn into_limit(self, wide: bool) -> Self {
+        let block = Self { label: LIMIT, tint: Tint::Faint, acceptance: None, ..self };
+        if wide {
+            return block;
+        }
+        Self { size: Size::Line, code: None, findings: Vec::new(), fix: Vec::new(), ..block }
+    }
+
+    pub(super) fn is_limit(&self) -> bool {
+        self.label == LIMIT
+    }
+
     pub(crate) fn with_to_do(self, text: &str) -> Self {
         Self { to_do: (!text.is_empty()).then(|| with_period(text)), ..self }
     }
@@ -161,7 +179,7 @@ impl RiskBlock {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Evidence {
     pub code: Code,
-    /// It is `Info` for an accepted finding.
+    /// It is `Info` for a finding that does not count.
     pub severity: Severity,
     pub object: ObjectRef,
     /// Its object and its node, or its place in a file.

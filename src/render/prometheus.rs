@@ -12,7 +12,7 @@ use jiff::Timestamp;
 use crate::document::audit::Audit;
 use crate::document::codes::Code;
 use crate::document::each::PerNodePreflights;
-use crate::document::finding::{Finding, Severity, Verdict};
+use crate::document::finding::{Finding, Verdict};
 use crate::document::header::Header;
 use crate::document::node_failure::{FailureSummary, NodeFailures};
 use crate::document::stuck::StuckNodes;
@@ -221,10 +221,9 @@ fn cause_series(
     verdict: impl Fn(&Finding) -> Option<Verdict>,
 ) -> Vec<Series> {
     let mut series: BTreeMap<(Option<&str>, Code), Series> = BTreeMap::new();
-    for finding in findings.iter().filter(|finding| !finding.accepted) {
-        let decides = finding.severity > Severity::Info
-            && verdict(finding)
-                .is_some_and(|verdict| verdict.as_str() == finding.severity.as_str());
+    for finding in findings.iter().filter(|finding| finding.affects_verdict()) {
+        let decides =
+            verdict(finding).is_some_and(|verdict| verdict.as_str() == finding.severity.as_str());
         if !decides {
             continue;
         }
@@ -294,6 +293,7 @@ mod tests {
     use super::*;
     use crate::checks::{new_finding, object_ref};
     use crate::document::finding::Certainty;
+    use crate::document::finding::Severity;
 
     fn render(metrics: &[Gauge]) -> String {
         let mut out = Vec::new();

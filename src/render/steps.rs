@@ -8,6 +8,7 @@ use crate::document::helm_values::{HelmSetting, ReleaseValues};
 use crate::document::phrasing::abbreviated_sentence_list;
 use crate::document::risk::{Cure, Risk};
 use crate::document::script::Script;
+use crate::document::stuck::FailedNode;
 use crate::text::split_chain;
 
 use super::answer::Answer;
@@ -16,6 +17,9 @@ use super::page::Step;
 
 /// The number of commands of a cure that are shown without `-o wide`.
 const MAX_COMMANDS: usize = 4;
+
+/// The heading of commands that only show objects.
+const DETAILS: &str = "To see the details";
 
 /// Builds the steps of one page, which prints no values and no commands twice.
 pub(super) struct Fixes<'a> {
@@ -103,7 +107,7 @@ impl<'a> Fixes<'a> {
         if self.new_commands(step).is_empty() {
             return Vec::new();
         }
-        let heading = if script.is_read_only() { "To see the details".to_owned() } else { heading };
+        let heading = if script.is_read_only() { DETAILS.to_owned() } else { heading };
         command_steps(heading, step)
     }
 
@@ -160,6 +164,11 @@ impl Answer<'_> {
             let mut own = fixes.of_cure(cure, &self.name_risk(index, risk));
             if let (Some(Code::NotAssessed), Some(first)) = (risk.code(), own.first_mut()) {
                 "To check again".clone_into(&mut first.heading);
+            }
+            if let (1.., Some(first), Some(lead)) = (index, own.first_mut(), risk.problems.first())
+                && first.heading == DETAILS
+            {
+                first.heading = format!("{DETAILS} of {}", lead.subject.name);
             }
             steps.extend(own);
         }
@@ -253,6 +262,12 @@ pub(super) fn undo_step(heading: &str, commands: &[PlanCommand]) -> Option<Step>
         commands.iter().cloned().partition(PlanCommand::is_manual);
     let lines = chain(&[commands, manual].concat(), None);
     (!lines.is_empty()).then(|| Step { is_undo: true, ..Step::new(heading, lines) })
+}
+
+/// Lists the steps for a node that has already failed.
+pub(super) fn release_steps(node: &FailedNode) -> Vec<Step> {
+    let when = format!("To release the pods of {}", node.node);
+    emergency_steps(&when, &node.emergency_steps, &node.after_repair)
 }
 
 /// Lists the steps for a failed node after the words `when`, and then those for after its repair.

@@ -15,7 +15,7 @@ use crate::render::options::PageOptions;
 use crate::render::page::{Listing, Page, Report, Step};
 use crate::render::plans::{self};
 use crate::render::prometheus::{self, Gauge};
-use crate::render::steps::{command_steps, emergency_steps};
+use crate::render::steps::{command_steps, release_steps};
 use crate::render::stuck_risks;
 use crate::render::style::Tint;
 use crate::render::table::{Cell, EMPTY_CELL, Table};
@@ -50,8 +50,7 @@ impl Report for StuckNodes {
             stuck.clone().flat_map(|node| plan_steps(node, options.wide)).collect();
         for node in &self.failed_nodes {
             tables.push(Listing::new("Failed nodes", waiting_table(node, options.wide)));
-            let when = format!("To release the pods of {}", node.node);
-            steps.extend(emergency_steps(&when, &node.emergency_steps, &node.after_repair));
+            steps.extend(release_steps(node));
         }
         steps.extend(remedy_steps(self));
 

@@ -94,7 +94,7 @@ impl Report for Verification {
             summary: answer.summary(summary),
             risks: view::blocks(answer),
             tables: vec![Listing::new("Checks", table)],
-            steps: steps.into_iter().chain(answer.accept_step()).collect(),
+            steps: steps.into_iter().chain(answer.accept_steps()).collect(),
             footer: answer.footer(hint),
             picture: if options.wide { placement::picture(&self.components) } else { None },
             ..Page::default()

@@ -50,6 +50,10 @@ impl<T: ViewContent> Report for View<T> {
             Some(why) => format!("{NOTHING_CHECKED}: {why}"),
             None => T::healthy_headline(self),
         });
+        if answer.has_only_limits() {
+            // A view checks less than `verify`, so it cannot say that nothing is left to fix.
+            summary = vec![format!("The replicas are well placed. {}", answer.describe_limits())];
+        }
         if self.is_filtered && answer.verdict == Verdict::Safe {
             summary.push("This covers only what you selected".to_owned());
         }
@@ -58,7 +62,7 @@ impl<T: ViewContent> Report for View<T> {
             Some(step) if answer.first_risk().is_none() => (vec![step], None),
             _ => answer.first_fixes(),
         };
-        steps.extend(answer.accept_step());
+        steps.extend(answer.accept_steps());
         Page {
             title: T::TITLE.to_owned(),
             label: answer.label_unless_skipped(skipped.is_some()),
@@ -94,12 +98,16 @@ pub(super) fn shared_name<'a>(names: impl IntoIterator<Item = &'a String>) -> Op
     names.all(|name| name == first).then_some(first)
 }
 
-/// Returns the summary of a view without a risk. `healthy` may be false of what was accepted.
+/// Returns the summary of a view without a risk. `healthy` may be false of a limit, or of what was
+/// accepted.
 pub(super) fn summary(answer: Answer<'_>, healthy: impl FnOnce() -> String) -> Vec<String> {
     if answer.first_risk().is_some() {
         Vec::new()
     } else if answer.has_accepted() {
-        vec!["Only accepted risks remain".to_owned()]
+        let limits = if answer.limits.is_empty() { "" } else { " and limits" };
+        vec![format!("Only accepted risks{limits} remain")]
+    } else if answer.has_only_limits() {
+        vec![format!("Nothing is left to fix. {}", answer.describe_limits())]
     } else {
         vec![healthy()]
     }

@@ -19,7 +19,7 @@ cases:
     verdict: safe
     exit: 0
     document: {/workloads/0/nodeFailure: at-risk, /workloads/0/accepted: [drain, nodeFailure]}
-    shows: ['If n2 fails, solo', 'If n2 is drained, solo']
+    shows: ['accepted If n2 fails, solo']
   an accepted failure is not survived:
     ask: [node-failure, --each]
     verdict: safe

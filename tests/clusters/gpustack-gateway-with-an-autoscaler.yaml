@@ -15,7 +15,7 @@ run:
     object: {metadata: {labels: {app.kubernetes.io/instance: gpustack-operator, helm.sh/chart: gpustack-operator-0.9.2}}}
 cases:
   the values raise the minimum of the autoscaler:
-    {ask: [placement, -n, gpustack], verdict: unsafe, exit: 0, findings: [failure-outage], shows: ['autoscaling: minReplicas: 2']}
+    {ask: [placement, -n, gpustack], verdict: at-risk, exit: 0, findings: [failure-outage], shows: ['autoscaling: minReplicas: 2']}
   the report names the other release:
     {ask: [values, generate], exit: 0, shows: [--release gpustack]}
   so does a verification that passes:

@@ -7,11 +7,6 @@ claims:
   gpustack-system/data: {nfs: {server: files.example.com}}
 cases:
   verify does not ask for a shareable volume:
-    ask: [verify]
-    verdict: unsafe
-    exit: 1
-    findings: [below-ha-replicas: at-risk]
-    shows: ["--accept=below-ha-replicas=gpustack-system/gpustack-server"]
-    hides: [keep its volume]
-  accepting its one replica accepts its outage:
-    {ask: [verify, --accept, below-ha-replicas=gpustack-server], verdict: safe, exit: 0, findings: [failure-stays-down], shows: [ACCEPTED]}
+    {ask: [verify], verdict: safe, exit: 0, findings: [below-ha-replicas: at-risk], opens: [OK], hides: [keep its volume, --accept]}
+  a gate that accepts its one replica still passes:
+    {ask: [verify, --accept, below-ha-replicas=gpustack-server], verdict: safe, exit: 0, findings: [failure-stays-down], opens: [OK]}

@@ -21,19 +21,19 @@ cases:
     {ask: [plain], verdict: safe, outcome: finishes, exit: 0, absent: [install-not-found]}
   placement lists each workload of the chart as a component:
     ask: [placement]
-    verdict: unsafe
+    verdict: at-risk
     exit: 0
     findings: [below-ha-replicas: at-risk, replicas-share-node: at-risk]
     document: {/install/release: gpustack, /components/0/name: gpustack-higress-plugins, /components/3/name: gpustack-server, /components/3/kind: StatefulSet}
   verify reports that the installation does not survive a node loss:
-    {ask: [verify], verdict: unsafe, exit: 1, findings: [below-ha-replicas: at-risk], absent: [install-not-found], document: {/survivesAnyNode: false}}
-  once the other risks are settled, verify prints the flags for the server:
+    {ask: [verify], verdict: at-risk, exit: 1, findings: [below-ha-replicas: at-risk], absent: [install-not-found], document: {/survivesAnyNode: false}}
+  once the other risks are settled, the server needs no flag:
     ask: [verify, --accept, 'below-ha-replicas=gpustack-higress-plugins,below-ha-replicas=higress-controller,replicas-share-node']
-    verdict: unsafe
-    exit: 1
+    verdict: safe
+    exit: 0
     findings: [failure-stays-down]
-    shows: [--accept=below-ha-replicas=gpustack-system/gpustack-server, --accept=failure-stays-down=gpustack-system/gpustack-server]
-  it passes with those flags:
+    shows: [limit If n1 fails]
+  a gate that still has flags for the server passes:
     ask: [verify, --accept, 'below-ha-replicas=gpustack-higress-plugins,below-ha-replicas=higress-controller,replicas-share-node',
       --accept=below-ha-replicas=gpustack-system/gpustack-server, --accept=failure-stays-down=gpustack-system/gpustack-server]
     verdict: safe

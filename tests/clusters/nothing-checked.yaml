@@ -3,7 +3,7 @@ nodes: [n1, n2]
 run:
   vault/vault: {on: [n1], kind: StatefulSet, object: {spec: {updateStrategy: {type: OnDelete}}}}
 cases:
-  pdb has a row for the workload: {ask: [pdb, -A], verdict: safe, exit: 0, shows: [No PDB blocks a drain], hides: [SKIPPED]}
+  pdb has a row for the workload: {ask: [pdb, -A], verdict: safe, exit: 0, shows: [SKIPPED Nothing was checked, vault], hides: [SAFE]}
   leases: {ask: [leases, -A], verdict: safe, exit: 0, shows: [SKIPPED Nothing was checked], hides: [SAFE]}
   gpu: {ask: [gpu], verdict: safe, exit: 0, shows: [SKIPPED Nothing was checked], hides: [SAFE]}
   a rollout that replaces no pod:

@@ -4,8 +4,9 @@
 //! the chart's processes. `values_files` follows one from the audit to the upgrades of three releases.
 //! `lasting` takes the advised values through drains and restarts, and `layouts` through other clusters.
 //! `incidents` breaks the installation, and repairs it as advised. `way_back` rolls the upgrade back.
-//! `lint` compares `values lint` with what Helm renders for each key.
+//! `clean_bill` follows the advice until the audit passes. `lint` compares `values lint` with what Helm renders for each key.
 
+mod clean_bill;
 pub mod incidents;
 pub mod journey;
 pub mod lasting;
@@ -63,7 +64,8 @@ pub fn trials() -> Vec<Trial> {
     }));
     // The journey covers three nodes.
     let sizes = sample::first(["2-nodes", "6-nodes", "3-weak-values"], 0);
-    for name in sizes.into_iter().chain(sample::first(layouts::NAMES, 0)) {
+    let layouts = sample::first(layouts::NAMES, 0).chain(sample::first(clean_bill::NAMES, 0));
+    for name in sizes.into_iter().chain(layouts) {
         trials.push(tools::trial(format!("lasting-{name}"), &[HELM4], move || {
             package::ensure_downloaded()?;
             harness::run_isolated_trial(&[(LASTING_ENV_VAR, Path::new(name))])

@@ -326,20 +326,52 @@ fn audit_fails_only_on_what_is_new() {
     assert_eq!([exit(HA_EXAMPLE), exit(BLOCKING_PDB_EXAMPLE)], [Some(0), Some(1)]);
 }
 
+/// Returns the text of one card on the first screen of an audit's HTML.
+fn card(page: &str, title: &str) -> String {
+    let (_, rest) = page.split_once(title).unwrap_or_else(|| panic!("no card `{title}`"));
+    rest.split_once("</figure>").unwrap().0.to_owned()
+}
+
 #[test]
-fn the_example_passes_the_audit_with_its_one_cure() {
-    let audit =
-        |flags: &[&str]| run_on_file(&["audit", "--accept", "by-design"], HA_EXAMPLE, flags);
-    let document: Value = serde_json::from_slice(&audit(&["-o", "json"]).stdout).unwrap();
-    let risks = document["risks"].as_array().unwrap().iter();
-    let [risk] = Vec::from_iter(risks.filter(|it| it["severity"] != "info"))[..] else {
-        panic!("{}", document["risks"])
+fn the_report_tells_what_survives_and_what_has_improved() {
+    let folder = tempfile::tempdir().unwrap();
+    let scale = |name: &str| format!("kubectl scale deploy {name} -n gpustack-system --replicas=1");
+    let (worker, nfs) = (scale("gpustack-operator-worker"), scale("csi-nfs-controller"));
+    let before = |format| {
+        run_on_file(&["audit"], HA_EXAMPLE, &["--with", &worker, "--with", &nfs, "-o", format])
     };
-    assert_eq!(risk["cause"], "rollout-breaks-spread");
-    let cure = ["--with", risk["cure"]["commands"][0].as_str().unwrap()];
-    assert_eq!(audit(&cure).status.code(), Some(0));
-    let text = stdout_of(&run_on_file(&["audit"], HA_EXAMPLE, &cure));
-    assert!(text.contains("Nothing is left to fix") && text.contains("by-design"), "{text}");
+    let page = stdout_of(&before("html"));
+    assert!(card(&page, "Down if a node fails").contains("gpustack-operator-worker"));
+    let survivors = card(&page, "Survives the loss of any node");
+    assert!(survivors.contains("kueue") && !survivors.contains("csi-nfs"), "{survivors}");
+
+    let baseline = folder.path().join("before.json");
+    std::fs::write(&baseline, before("json").stdout).unwrap();
+    let since = ["--since", baseline.to_str().unwrap(), "-o", "html"];
+    let page = stdout_of(&run_on_file(&["audit"], HA_EXAMPLE, &since));
+    let resolved = card(&page, "Resolved since the last audit");
+    assert_eq!(resolved.matches("<li>").count(), 1, "{resolved}");
+}
+
+#[test]
+fn the_example_passes_the_audit_in_every_format() {
+    for format in ["table", "name", "prometheus", "github", "json"] {
+        let output = run_on_file(&["audit"], HA_EXAMPLE, &["-o", format]);
+        assert_eq!(output.status.code(), Some(0), "{format}");
+    }
+    let text = stdout_of(&run_on_file(&["audit"], HA_EXAMPLE, &[]));
+    assert!(
+        text.starts_with("OK       Nothing is left to fix") && !text.contains("--accept"),
+        "{text}"
+    );
+    let annotations = stdout_of(&run_on_file(&["audit"], HA_EXAMPLE, &["-o", "github"]));
+    assert!(
+        annotations.lines().count() == 1
+            && annotations.starts_with("::notice title=limit::In an upgrade")
+    );
+
+    let accepted = run_on_file(&["audit", "--accept", "by-design"], HA_EXAMPLE, &[]);
+    assert_eq!((stdout_of(&accepted), accepted.stderr), (text, Vec::new()));
 }
 
 #[test]

@@ -167,9 +167,9 @@ fn an_older_snapshot_gets_no_finding_about_fields_that_it_lacks() {
     let example = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/high-availability.yaml");
     let current = text(&run_binary(&["snapshot", "-f", example, "--complete"]).stdout).to_string();
     let older = current.replace("  \"fieldsVersion\": 1,\n", "");
-    let audit = ["audit", "-o", "json"];
-    assert!(run_on(&current, &audit).contains("pre-stop-missing"));
-    let answer = run_on(&older, &audit);
+    let drain = ["drain-preflight", "cp-1", "-o", "json"];
+    assert!(run_on(&current, &drain).contains("pre-stop-missing"));
+    let answer = run_on(&older, &drain);
     assert!(answer.contains("\"risks\"") && !answer.contains("pre-stop-missing"), "{answer}");
     let saved_again = run_on(&older, &["snapshot"]);
     assert!(saved_again.contains("\"items\"") && !saved_again.contains("fieldsVersion"));

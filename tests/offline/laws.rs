@@ -399,12 +399,20 @@ fn agreement(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
             violations
                 .push(format!("audit -n {namespace} has other rows: {}", scoped["workloads"]));
         }
-        let worst = own.flat_map(|row| NODE_COMMANDS.map(|(_, column)| rank(&row[column]))).max();
+        let counted = own.filter(|row| !has_limit(audit, row));
+        let worst =
+            counted.flat_map(|row| NODE_COMMANDS.map(|(_, column)| rank(&row[column]))).max();
         if worst.is_some_and(|worst| rank(&scoped["verdict"]) < worst) {
             violations.push(format!("audit -n {namespace} is better than its cells"));
         }
     }
     Ok(violations)
+}
+
+/// Returns whether the workload of a row has a limit, whose cell keeps its verdict.
+fn has_limit(audit: &Value, row: &Value) -> bool {
+    let mut limits = list(&audit["findings"]).iter().filter(|finding| finding["limit"] == true);
+    limits.any(|finding| identify(&finding["object"]) == identify(row))
 }
 
 /// Checks that a view is not `safe` if the failure of a node takes down a workload that it covers.
@@ -417,6 +425,8 @@ fn views(cluster: &Input, audit: &Value) -> Result<Vec<String>, Failed> {
     let down = list(&audit["workloads"]).iter().find(|row| {
         ["Deployment", "StatefulSet"].contains(&text(&row["kind"]))
             && row["nodeFailure"] == "unsafe"
+            && !has_limit(audit, row)
+            && !list(&row["accepted"]).contains(&"nodeFailure".into())
     });
     if let Some(row) = down.filter(|_| nodes > 1 && placement["verdict"] == "safe") {
         violations.push(format!("placement is safe, but a failure takes down {}", row["name"]));
@@ -450,7 +460,8 @@ fn cures(cluster: &Input) -> Result<Vec<String>, Failed> {
             deviating_values(cluster, &before),
         ]
         .concat();
-        let first = &before["risks"][0];
+        let first = list(&before["risks"]).iter().find(|risk| risk["limit"] != true);
+        let first = first.unwrap_or(&Value::Null);
         if let commands @ [_, ..] = list(&first["cure"]["commands"]) {
             let after = ask(commands)?.document.unwrap_or_default();
             let is_same = |it: &Value| {
@@ -480,7 +491,8 @@ pub fn check_risks(document: &Value) -> Vec<String> {
         keys.sort();
         keys
     };
-    let counts = |it: &&Value| it["severity"] != "info" && it["accepted"] != true;
+    let counts =
+        |it: &&Value| it["severity"] != "info" && it["accepted"] != true && it["limit"] != true;
     let findings = keys(&mut list(&document["findings"]).iter().filter(counts));
     let grouped = keys(&mut risks.iter().filter(counts).flat_map(|it| list(&it["problems"])));
     let mut violations = order(document);

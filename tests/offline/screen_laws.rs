@@ -17,12 +17,16 @@ pub fn violations(document: &Value, page: &str) -> Vec<String> {
     if document["risks"].is_null() {
         return Vec::new();
     }
-    let counts =
-        |risk: &&Value| risk["severity"] != "info" && risk["problems"][0]["code"] != "not-assessed";
+    let counts = |risk: &&Value| {
+        risk["severity"] != "info"
+            && risk["limit"] != true
+            && risk["problems"][0]["code"] != "not-assessed"
+    };
     let risks: Vec<&Value> = list(&document["risks"]).iter().filter(counts).collect();
     let blocks = blocks(page);
     let mut found = [hidden_risks(&risks, &blocks, page), borrowed_fixes(&risks, &blocks)].concat();
     found.extend(repeated_gaps(page));
+    found.extend(hidden_limits(document, page));
     for table in tables(page) {
         found.extend(safe_rows_before_worse(&risks, &table));
         found.extend(second_durations(&blocks, &table));
@@ -41,6 +45,14 @@ fn blocks(page: &str) -> Vec<String> {
             && !block.contains("[not-assessed]")
     })
     .collect()
+}
+
+/// Every limit has a line, and an answer with a limit never says `SAFE`.
+fn hidden_limits(document: &Value, page: &str) -> Option<String> {
+    let limits = list(&document["risks"]).iter().filter(|risk| risk["limit"] == true).count();
+    let lines = page.lines().filter(|line| line.starts_with("limit    ")).count();
+    (limits != lines || limits > 0 && page.starts_with("SAFE"))
+        .then(|| format!("{limits} limits have {lines} lines"))
 }
 
 fn repeated_gaps(page: &str) -> Option<String> {

@@ -65,7 +65,10 @@ fn finding(code: Code, severity: Severity, object: ObjectRef, message: &str) -> 
         aliases: Vec::new(),
         unknown_directories: Vec::new(),
         occasion: String::new(),
+        hazard: None,
+        waits_only_for_taint: false,
         accepted: false,
+        limit: None,
         location: None,
         values_key: None,
     }
@@ -253,6 +256,7 @@ fn with_risks(mut doc: DrainPreflight) -> DrainPreflight {
             finding: Box::new(finding.clone()),
         };
         doc.risks.counted.push(Risk {
+            limit: None,
             cause: problem.cause,
             severity: finding.severity,
             text: crate::document::statement::Statement::new(&finding.message),

@@ -28,7 +28,7 @@ use crate::checks::{new_finding, workload_ref};
 use crate::cluster::objects::{PodTemplate, WorkloadKind};
 use crate::cluster::snapshot::{Assumption, AssumptionBasis, Snapshot};
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::gap::Gap;
 use crate::document::harm::HarmClass;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list};
@@ -265,9 +265,8 @@ impl FieldReport {
 
 /// Creates an `at-risk` finding that the user can avoid by `step`, or accept.
 fn at_risk(code: Code, key: &WorkloadKey, message: String, step: &str) -> Finding {
-    let remedy = format!("{step}, or use --accept {} if that is intended", code.as_str());
     new_finding(code, Severity::AtRisk, Certainty::Possible, workload_ref(key), message)
-        .with_remedy(Remedy::new(remedy))
+        .avoid_or_accept(step)
 }
 
 /// Creates the finding for clients that a Service or a route no longer serves.

@@ -124,6 +124,8 @@ fn loss_finding(
     let finding = Finding {
         not_tolerated: grade.and_then(|grade| grade.not_tolerated),
         waits_by_design: impact.waits_by_design,
+        waits_only_for_taint: code == Code::FailureStaysDown
+            && row.recovery.recovery == Recovery::Manual,
         ..to_finding(context, row, (code, severity, certainty, message))
     };
     Some(facts.describe_member(&key, finding))

@@ -100,9 +100,15 @@ fn released_claims(
             let object = object_ref("PersistentVolumeClaim", namespace, claim);
             let message = format!("{name} loses the data of claim {claim}");
             let show = kubectl.read_only_script(["get", "persistentvolume", volume, "-o", "yaml"]);
-            let remedy = format!(
-                "first save that data, or make sure that the reclaim policy of volume {volume} is Retain"
-            );
+            let is_retained = (snapshot.volumes.find("", volume))
+                .is_some_and(|volume| volume.spec.persistent_volume_reclaim_policy == "Retain");
+            let remedy = if is_retained {
+                format!("first save that data, or plan to bind a new claim to volume {volume}")
+            } else {
+                format!(
+                    "first save that data, or make sure that the reclaim policy of volume {volume} is Retain"
+                )
+            };
             let mut finding =
                 new_finding(Code::LocalData, severity, Certainty::Certain, object.clone(), message)
                     .because(format!("that claim is being deleted, and only {name} keeps it"))

@@ -16,6 +16,8 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::gap::{Gap, GapSubjects};
+use crate::fixes::FixContext;
+use crate::fixes::owner::{self, Owner};
 use crate::gpustack::models;
 use crate::kubernetes::accelerators;
 use crate::kubernetes::api_extensions;
@@ -111,13 +113,34 @@ impl<'a> RequestCheck<'a> {
         let has_hook = |container: &&Container| {
             container.lifecycle.as_ref().is_some_and(|hooks| hooks.pre_stop.is_some())
         };
-        if !serving_containers(&services, &old.spec).iter().any(has_hook) {
-            let exposed =
-                services.iter().find(|service| is_pool(service) || self.is_exposed(service));
+        let mut clients = services.iter().filter(|service| !has_only_metrics(service));
+        if let Some(first) = clients.clone().next()
+            && !serving_containers(&services, &old.spec).iter().any(has_hook)
+            && !keeps_serving_after_sigterm(old)
+        {
+            let exposed = clients.find(|service| is_pool(service) || self.is_exposed(service));
             let finding = missing_hook(key, new, &title(exposed.unwrap_or(first)));
             findings.push(Finding { is_minor: exposed.is_none(), ..finding });
         }
+
+        if !findings.is_empty()
+            && let Some(why) = self.why_template_is_fixed(key)
+        {
+            for note in findings.iter_mut().filter(|finding| finding.severity == Severity::Info) {
+                note.is_minor = true;
+                note.remedy = Remedy::no_fix(format!("nothing, as {why}"));
+            }
+        }
         findings
+    }
+
+    /// Returns why the user cannot add a probe or a hook to a workload.
+    fn why_template_is_fixed(&self, key: &WorkloadKey) -> Option<&'static str> {
+        if owner::is_in_gpustacks_charts(self.snapshot, key) {
+            return Some("GPUStack's chart has no setting for that");
+        }
+        let owner = Owner::of_workload(FixContext::new(self.snapshot, None), key);
+        matches!(owner, Owner::Platform(_)).then_some("the platform owns its template")
     }
 
     /// Returns a gap for a model server, if an unread Service may ignore its probe. Only for such a
@@ -186,6 +209,18 @@ impl<'a> RequestCheck<'a> {
         let meta = &service.metadata;
         service.is_external() || called.contains(&(meta.namespace.to_string(), meta.name.clone()))
     }
+}
+
+/// Nobody misses one scrape.
+fn has_only_metrics(service: &Service) -> bool {
+    let ports = &service.spec.ports;
+    !ports.is_empty() && ports.iter().all(|port| port.name.contains("metrics"))
+}
+
+/// The Corefile of kubeadm, and those derived from it, have `lameduck`
+/// (`cmd/kubeadm/app/phases/addons/dns/manifests.go`).
+fn keeps_serving_after_sigterm(pod: &Pod) -> bool {
+    pod.spec.containers.iter().any(|container| container.name == "coredns")
 }
 
 /// A headless Service needs no port to publish the address of a pod.

@@ -15,6 +15,7 @@ use crate::document::placement::ReplicaState;
 use crate::document::seconds::DurationRange;
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::models;
+use crate::gpustack::serving::{self, ServingComponent};
 use crate::kubernetes::health::{self, PodFault};
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::health::{WorkloadPods, is_starting};
@@ -208,7 +209,11 @@ fn report(state: &WorkloadState<'_, '_>, has_replica_count: bool) -> Option<Find
 
     let finding = if *ready == 0 && !state.is_partly_read() {
         let message = format!("{} is down", key.name);
-        describe(state, Code::WorkloadDown, outage_severity(state, &cause), message)
+        let part = serving::identify_component(state.snapshot, key);
+        Finding {
+            effect: part.map(ServingComponent::describe_effect),
+            ..describe(state, Code::WorkloadDown, outage_severity(state, &cause), message)
+        }
     } else if *desired > 0 {
         Finding { stays_up: true, ..degraded }
     } else {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::checks::impact::data;
 use crate::checks::{join_names, new_finding, workload_ref};
 use crate::cluster::objects::WorkloadKind;
+use crate::document::accepted::accept_flag;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::harm::HarmClass;
@@ -35,8 +36,9 @@ impl Deletion {
     fn finding(&self, what: &str, consequence: &str, advice: Option<&str>) -> Finding {
         const AS_HOOK: &str =
             "make it an ordinary object of the chart, or a hook of the install only";
-        let dropped = advice
-            .unwrap_or("keep it in the change, or use --accept change-deletes if that is intended");
+        let flag = accept_flag(Code::ChangeDeletes, &workload_ref(&self.key));
+        let keep_or_accept = format!("keep it in the change, or use {flag} if that is intended");
+        let dropped = advice.unwrap_or(&keep_or_accept);
         let (deleter, keep) = (self.deleter.name(), self.deleter.keep_annotation());
         let (message, remedy) = match &self.cause {
             DeletionCause::Requested | DeletionCause::Key(_) => {
@@ -235,8 +237,6 @@ impl Assessment<'_> {
             )
         };
         let message = format!("{} {verb} on {}", key.name, join_names(nodes));
-        let remedy =
-            "let it select those nodes and tolerate their taints, or use --accept replicas-lowered";
         let mut finding = new_finding(
             Code::ReplicasLowered,
             Severity::AtRisk,
@@ -246,7 +246,7 @@ impl Assessment<'_> {
         )
         .with_fact(why)
         .with_consequence("its old pods there are deleted, and no new one is created")
-        .with_remedy(Remedy::new(remedy));
+        .avoid_or_accept("let it select those nodes and tolerate their taints");
         finding.harm.class = HarmClass::NeedsAction;
         Some(finding)
     }
@@ -269,8 +269,6 @@ impl Assessment<'_> {
                 "{} has no Ready pod until you act, because the change scales it to zero",
                 key.name
             );
-            let remedy =
-                "keep at least one replica, or use --accept replicas-lowered if that is intended";
             let mut finding = new_finding(
                 Code::ReplicasLowered,
                 Severity::AtRisk,
@@ -279,7 +277,7 @@ impl Assessment<'_> {
                 message,
             )
             .with_consequence("its pods stop immediately, and nothing starts them again")
-            .with_remedy(Remedy::new(remedy));
+            .avoid_or_accept("keep at least one replica");
             finding.harm.class = HarmClass::NeedsAction;
             self.findings.push(finding);
         }
@@ -303,13 +301,11 @@ impl Assessment<'_> {
             LoweringCause::AutoscalerMaximum => (
                 Severity::AtRisk,
                 "lowers the maximum of its autoscaler",
-                "keep a maximum that the load needs, or use --accept replicas-lowered",
+                "keep a maximum that the load needs",
             ),
-            LoweringCause::DroppedValues => (
-                Severity::AtRisk,
-                "has fewer replicas",
-                "keep the release's values, or use --accept replicas-lowered",
-            ),
+            LoweringCause::DroppedValues => {
+                (Severity::AtRisk, "has fewer replicas", "keep the release's values")
+            }
             LoweringCause::Requested => (
                 Severity::Info,
                 "has fewer replicas",
@@ -318,14 +314,25 @@ impl Assessment<'_> {
         };
         let message =
             format!("{} falls to {to} of {from} pods, because its manifest {because}", key.name);
-        new_finding(Code::ReplicasLowered, severity, Certainty::Certain, workload_ref(key), message)
-            .with_consequence(match find_autoscaler(self.snapshot, key) {
-                Some(_) if *cause != LoweringCause::AutoscalerMaximum => {
-                    "the other pods stop immediately, and the autoscaler has to start them again"
-                }
-                _ => "the other pods stop immediately, and nothing starts them again",
-            })
-            .with_remedy(Remedy::new(remedy))
+        let finding = new_finding(
+            Code::ReplicasLowered,
+            severity,
+            Certainty::Certain,
+            workload_ref(key),
+            message,
+        )
+        .with_consequence(match find_autoscaler(self.snapshot, key) {
+            Some(_) if *cause != LoweringCause::AutoscalerMaximum => {
+                "the other pods stop immediately, and the autoscaler has to start them again"
+            }
+            _ => "the other pods stop immediately, and nothing starts them again",
+        });
+        match cause {
+            LoweringCause::AutoscalerMaximum | LoweringCause::DroppedValues => {
+                finding.avoid_or_accept(remedy)
+            }
+            _ => finding.with_remedy(Remedy::new(remedy)),
+        }
     }
 }
 

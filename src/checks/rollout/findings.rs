@@ -52,9 +52,7 @@ pub(super) fn preemption_finding(rollout: &Rollout, predicted: &Predicted) -> Op
         new_finding(Code::ReplacementPreempts, severity, certainty, workload_ref(&key), message)
             .with_fact(format!("the scheduler may choose {}", join_names(&victims)))
             .with_consequence("the scheduler deletes them, even against their PDBs")
-            .with_remedy(Remedy::new(
-                "free room on a node first, or use --accept replacement-preempts",
-            )),
+            .avoid_or_accept("free room on a node first"),
     )
 }
 

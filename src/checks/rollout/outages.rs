@@ -2,15 +2,17 @@
 //! that it serves.
 
 use super::search::{self, PatchedRollout};
+use crate::checks::acceptance::WORKER_ROLLOUT_STEP;
 use crate::checks::impact::backend::Criticality;
 use crate::checks::impact::data::{self, LostPod};
 use crate::checks::impact::event::Circumstances;
 use crate::checks::impact::workload::{self, Role, WorkloadImpact};
 use crate::checks::impact::{Grade, Outage};
 use crate::checks::{join_names, new_finding, object_ref, saturating_i64, workload_ref};
+use crate::document::accepted::accept_flag;
 use crate::document::codes::Code;
 use crate::document::finding::Advice;
-use crate::document::finding::{Certainty, Finding, Remedy};
+use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy};
 use crate::document::harm::Harm;
 use crate::document::risk::Cause;
 use crate::document::seconds::DurationRange;
@@ -186,7 +188,7 @@ impl<'a> Assessment<'a> {
                     "add room for another group, and set maxSurge: 1, maxUnavailable: 0. Without that room, no strategy avoids the outage",
                 )
                 .into(),
-                None => self.outage_remedy(&key, Code::SingleReplica).into(),
+                None => self.outage_remedy(&key, Code::SingleReplica, &workload_ref(&key)).into(),
             },
             (false, _) => {
                 Remedy::new("do not start the rollout before the cause of its stall is removed")
@@ -238,10 +240,15 @@ impl<'a> Assessment<'a> {
         })
     }
 
-    fn outage_remedy(&self, key: &WorkloadKey, code: Code) -> Remedy {
+    fn outage_remedy(&self, key: &WorkloadKey, code: Code, object: &ObjectRef) -> Remedy {
         Remedy::no_fix(match self.fixes().component(key) {
-            Some((_, ComponentId::Worker)) => "upgrade when an outage is acceptable. The chart uses Recreate because two versions of its API conflict. To acknowledge that, run this check with --accept by-design".to_owned(),
-            _ => format!("roll out when an outage is acceptable, and run this check with --accept {}", code.as_str()),
+            Some((_, ComponentId::Worker)) => format!(
+                "{WORKER_ROLLOUT_STEP}. To acknowledge that, run this check with --accept by-design"
+            ),
+            _ => format!(
+                "roll out when an outage is acceptable, and run this check with {}",
+                accept_flag(code, object)
+            ),
         })
     }
 
@@ -332,7 +339,7 @@ impl<'a> Assessment<'a> {
                     Criticality::Optional => "the API server skips them during that time",
                     _ => "the API server rejects the requests that need them, including those of the upgrade itself",
                 })
-                .with_remedy(self.outage_remedy(key, code));
+                .with_remedy(self.outage_remedy(key, code, &object_ref(object_kind, "", first)));
             finding.harm = criticality.harm(&outage);
             finding.aliases = names.iter().map(|it| object_ref(object_kind, "", it)).collect();
             finding.aliases.push(object_ref("Service", namespace, name));

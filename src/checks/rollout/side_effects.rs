@@ -10,6 +10,7 @@ use crate::checks::impact::workload::{Role, WorkloadImpact};
 use crate::checks::{grade_by_frequency, new_finding, object_ref, saturating_i64, workload_ref};
 use crate::cluster::objects::{Deployment, Pod, Service, StringMap};
 use crate::cluster::snapshot::{Assumption, AssumptionBasis};
+use crate::document::accepted::accept_flag;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::gap::Gap;
@@ -49,9 +50,7 @@ pub(super) fn custom_resource_finding(Unsimulated { key, field }: &Unsimulated) 
         message,
     )
     .with_consequence("its pods may restart, and the new ones may not fit")
-    .with_remedy(Remedy::new(
-        "check how its operator rolls out the change, and use --accept change-not-simulated",
-    ))
+    .with_remedy(review(key, "check how its operator rolls out the change"))
 }
 
 pub(super) fn deployer_finding(Deployer { key, message, step }: &Deployer) -> Finding {
@@ -63,7 +62,12 @@ pub(super) fn deployer_finding(Deployer { key, message, step }: &Deployer) -> Fi
         message.clone(),
     )
     .with_consequence("its workloads may restart, stall or be deleted")
-    .with_remedy(Remedy::new(format!("{step}. Then use --accept change-not-simulated")))
+    .with_remedy(review(key, step))
+}
+
+fn review(key: &WorkloadKey, step: &str) -> Remedy {
+    let flag = accept_flag(Code::ChangeNotSimulated, &workload_ref(key));
+    Remedy::new(format!("{step}. Then use {flag}"))
 }
 
 pub(super) fn stalled_wave_finding((key, why): &(WorkloadKey, String)) -> Finding {
@@ -231,9 +235,7 @@ impl Assessment<'_> {
                 message,
             )
             .with_consequence("its name no longer resolves")
-            .with_remedy(Remedy::new(
-                "keep it in the change, or use --accept change-deletes if that is intended",
-            ));
+            .avoid_or_accept("keep it in the change");
             return Some(Vec::from_iter((!is_deleted(&key)).then_some(finding)));
         }
         let mut routes = service.into_iter().flat_map(PodRoute::for_service);

@@ -6,7 +6,7 @@ use super::Deleter;
 use crate::checks::{join_names, new_finding, workload_ref};
 use crate::cluster::objects::{Pod, StatefulSet};
 use crate::document::codes::Code;
-use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::harm::HarmClass;
 use crate::kubernetes::workloads::{self, WorkloadKey, stateful_set};
 use crate::simulation::rollout::Workload;
@@ -86,7 +86,6 @@ fn renumbered_finding(key: &WorkloadKey, set: &StatefulSet, removed: &[&Pod]) ->
     } else {
         ("their successors have other names, and start on empty claims", HarmClass::DataLoss)
     };
-    let remedy = "keep spec.ordinals, or use --accept change-deletes if that is intended";
     let mut finding = new_finding(
         Code::ChangeDeletes,
         Severity::AtRisk,
@@ -95,7 +94,7 @@ fn renumbered_finding(key: &WorkloadKey, set: &StatefulSet, removed: &[&Pod]) ->
         message,
     )
     .with_consequence(consequence)
-    .with_remedy(Remedy::new(remedy));
+    .avoid_or_accept("keep spec.ordinals");
     finding.harm.class = class;
     finding
 }

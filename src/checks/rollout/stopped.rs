@@ -10,6 +10,7 @@ use crate::checks::impact::workload::{Role, WorkloadImpact};
 use crate::checks::{join_names, saturating_i64, workload_ref};
 use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::accepted::accept_flag;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy};
 use crate::document::harm::Harm;
@@ -262,9 +263,9 @@ impl Loss<'_> {
                 finding.code,
                 format!("the change stops {}", join_names(&names)),
                 format!(
-                    "keep enough pods of {} running, or use --accept {}",
+                    "keep enough pods of {} running, or use {}",
                     self.key.name,
-                    finding.code.as_str()
+                    accept_flag(finding.code, &finding.object)
                 ),
             ),
         };

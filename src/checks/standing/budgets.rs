@@ -23,6 +23,7 @@ use crate::document::finding::Advice;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::phrasing::describe_nodes;
 use crate::document::risk::Cause;
+use crate::fixes::Blocker;
 use crate::fixes::budget::{self, BudgetEdit};
 use crate::fixes::lasting;
 use crate::fixes::owner::Owner;
@@ -343,7 +344,14 @@ pub(crate) fn check_missing(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                     &BudgetEdit::allow_one(facts.snapshot, budget, replicas),
                 )
                 .ok(),
-                None => budget::create(facts.fixes(), &workload.key).ok(),
+                None => match budget::create(facts.fixes(), &workload.key) {
+                    Err(Blocker::NoHelmValue) => {
+                        return finding.with_remedy(Remedy::no_fix(
+                            "drain one node at a time, as GPUStack's chart has no PDB for it",
+                        ));
+                    }
+                    fix => fix.ok(),
+                },
             };
             finding.with_remedy(Advice::fix_or(fix, Remedy::new("allow one eviction at a time")))
         })

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::checks::acceptance::WORKER_ROLLOUT_STEP;
 use crate::checks::rollout::search::{self, PatchedRollout};
 use crate::checks::rollout::{advice_for_cause, describe_spread_violation, manual_remedy};
 use crate::checks::standing::spread::allows_one_replica_per_node;
@@ -162,11 +163,9 @@ pub(crate) fn check_recreate_strategy(facts: &ClusterFacts<'_>) -> Vec<Finding> 
         finding.fix = recommended::fix(facts.fixes(), &workload.key, Field::Strategy).map(Box::new);
         finding.remedy = new_remedy(
             if id == Some(ComponentId::Worker) {
-                "upgrade when an outage is acceptable. The chart uses Recreate because two \
-                    versions of its API conflict"
+                WORKER_ROLLOUT_STEP
             } else if served {
-                "use RollingUpdate, which runs two versions of its API during an upgrade. Or \
-                    use --accept strategy-recreate"
+                "use RollingUpdate, which runs two versions of its API during an upgrade"
             } else {
                 "use RollingUpdate, which keeps a replica running"
             },

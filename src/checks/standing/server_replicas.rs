@@ -46,10 +46,11 @@ fn single_replica_finding(
     );
     match part.replicas_key() {
         Some(_) => super::replicas::with_standby_fixes(facts, workload, finding),
-        None if has_local_volume(facts, workload) => finding.with_remedy(Remedy::no_fix( "keep its volume where other nodes can mount it. GPUStack supports only one server",
+        None if has_local_volume(facts, workload) => finding.with_remedy(Remedy::no_fix(
+            "keep its volume where other nodes can mount it. GPUStack supports only one server",
         )),
         None => finding.with_remedy(Remedy::no_fix(format!(
-            "plan for the outages of {name}, and use --accept below-ha-replicas={name}. GPUStack supports only one server"
+            "plan for the outages of {name}. GPUStack supports only one server"
         ))),
     }
 }

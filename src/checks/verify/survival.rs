@@ -89,8 +89,9 @@ pub(super) fn summarize_install(
         format!("does not survive the loss of {node}: {message}")
     } else {
         let mut text = "This installation survives the loss of any one node".to_owned();
-        if let Some((_, namespace)) = serving::find_release(facts.snapshot)
-            && facts.install.is_some_and(|install| install.namespace != namespace)
+        let releases = serving::find_releases(facts.snapshot);
+        if let (Some(install), Some((_, namespace))) = (facts.install, releases.first())
+            && releases.iter().all(|(_, namespace)| install.namespace != *namespace)
         {
             text.push_str(&format!(
                 ". GPUStack's server is not part of it, so also check -n {namespace}"

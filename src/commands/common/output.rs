@@ -4,6 +4,7 @@ use std::io::{self, BufWriter, Write};
 
 use crate::document::accepted::AcceptRule;
 use crate::document::codes::Code;
+use crate::document::finding::Finding;
 use crate::render::accepted::OutputDocument;
 use crate::render::options::PageOptions;
 use crate::render::page::{Page, Report};
@@ -62,14 +63,18 @@ fn detect_style(flags: &OutputFlags) -> Style {
 /// Warns about each `--accept` without an effect, because it is misspelled, obsolete or not allowed.
 pub(crate) fn warn_unmatched_accepts(accept: &[AcceptRule], document: &impl Report) {
     for rule in accept {
-        let problem =
-            match document.findings().into_iter().flatten().find(|finding| rule.matches(finding)) {
-                None => "matches no finding",
-                Some(finding) if finding.code == Code::EtcdQuorumLost && !finding.accepted => {
-                    "is ignored, because a planned reboot must not cost etcd its quorum"
-                }
-                Some(_) => continue,
-            };
+        let twin = rule.twin();
+        let is_matched = |finding: &&Finding| {
+            rule.matches(finding)
+                || finding.accepted && twin.as_ref().is_some_and(|twin| twin.matches(finding))
+        };
+        let problem = match document.findings().into_iter().flatten().find(is_matched) {
+            None => "matches no finding",
+            Some(finding) if finding.code == Code::EtcdQuorumLost && !finding.accepted => {
+                "is ignored, because a planned reboot must not cost etcd its quorum"
+            }
+            Some(_) => continue,
+        };
         crate::tell!("note: --accept {} {problem}", escape(&rule.to_string(), false));
     }
 }

@@ -1,18 +1,27 @@
 //! Adds what is broken now to an audit.
 
+use std::cell::LazyCell;
+
 use crate::checks::acceptance::mark_accepted;
+use crate::checks::failure::current;
 use crate::checks::present;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::Problem;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity};
 use crate::document::findings::sort_findings;
+use crate::document::kubectl::CommandBuilder;
 use crate::document::origin::Fault;
 use crate::document::risk::Cause;
-use crate::remediation::lasting::events::{self, Depth, Evaluator, Event, Outcomes};
+use crate::document::stuck::FailedNode;
+use crate::remediation::lasting::events::{self, Evaluator, Event, Outcomes};
 use crate::remediation::repaired::Faults;
+use crate::simulation::eviction::baseline::Baseline;
 
 use super::AuditScope;
+
+/// The number of dead nodes whose steps an audit prints. `node-failure` has those of the others.
+const MAX_FAILED_NODES: usize = 2;
 
 /// Returns the problems of the present `findings`, and those that they hide. Also gives the
 /// problems in `outcomes` that follow from them their cause. `counts` selects those in the scope.
@@ -30,7 +39,7 @@ pub(super) fn assess(
 
     let mut affected = outcomes.keys().cloned().collect();
     faults.retain_affected(snapshot, &mut affected);
-    let (after, _) = evaluator.evaluate(&repaired, &affected, Depth::Full);
+    let after = evaluator.evaluate_with_limits(&repaired, &affected);
     let compared = outcomes.iter_mut().filter(|(event, _)| affected.contains(event));
     faults.claim(compared.flat_map(|(_, problems)| problems), &after);
 
@@ -39,7 +48,7 @@ pub(super) fn assess(
     if !known.iter().copied().chain(&later).any(Problem::is_unsafe)
         && let Some(partly) = faults.repair_all_but_nodes(snapshot)
     {
-        let (after, _) = evaluator.evaluate(&partly, &affected, Depth::Full);
+        let after = evaluator.evaluate_with_limits(&partly, &affected);
         later.extend(counted(&after, &counts).filter(|problem| problem.is_unsafe()).cloned());
     }
     let hidden = faults.hidden(later, known.iter().map(|problem| &*problem.finding));
@@ -54,6 +63,23 @@ fn counted<'o>(
     outcomes
         .iter()
         .flat_map(move |(event, all)| all.iter().filter(move |problem| counts(event, problem)))
+}
+
+/// Returns the dead nodes that keep a workload down, with the steps that release their pods.
+pub(super) fn failed_nodes(
+    snapshot: &Snapshot,
+    problems: &[Problem],
+    kubectl: &CommandBuilder,
+) -> Vec<FailedNode> {
+    let baseline = LazyCell::new(|| Baseline::new(snapshot));
+    let down = problems.iter().filter(|it| it.code == Code::NodeNotReady && it.is_unsafe());
+    let nodes = down.filter_map(|problem| snapshot.nodes.find("", &problem.object.name));
+    nodes
+        .filter(|node| current::has_failed(node))
+        .filter_map(|node| current::failed_node(&baseline, &node.metadata.name, kubectl))
+        .filter(|node| node.waiting.iter().any(|pod| pod.needs_action))
+        .take(MAX_FAILED_NODES)
+        .collect()
 }
 
 /// Returns the notes about the workloads that have no Ready pod yet.

@@ -177,7 +177,12 @@ impl<'a> CellTable<'a> {
             let cells = [on_nodes.clone(), rollout, on_nodes];
             (
                 workload_ref(key),
-                cells.map(|coverage| AuditCell { coverage, worst: None, accepted: None }),
+                cells.map(|coverage| AuditCell {
+                    coverage,
+                    worst: None,
+                    accepted: None,
+                    limit: None,
+                }),
             )
         });
         Self { residents, scope, rows: rows.collect(), storage_gaps: BTreeMap::new() }
@@ -193,7 +198,11 @@ impl<'a> CellTable<'a> {
         for workload in self.residents.concerned_by(event, problem) {
             let Some(row) = self.rows.get_mut(&workload) else { continue };
             let cell = &mut row[event.kind() as usize];
-            let worst = if finding.accepted { &mut cell.accepted } else { &mut cell.worst };
+            let worst = match finding.limit {
+                _ if finding.accepted => &mut cell.accepted,
+                Some(_) => &mut cell.limit,
+                None => &mut cell.worst,
+            };
             let is_worse = worst
                 .as_ref()
                 .is_none_or(|it| (it.severity, it.rank()) <= (finding.severity, finding.rank()));
@@ -267,7 +276,8 @@ impl<'a> CellTable<'a> {
 
     /// Returns the rows, worst first.
     pub(super) fn into_rows(self) -> Vec<WorkloadAudit> {
-        let (snapshot, mut rows) = (self.residents.snapshot, Vec::from_iter(self.rows));
+        let (residents, mut rows) = (self.residents, Vec::from_iter(self.rows));
+        let snapshot = residents.snapshot;
         rows.sort_by_cached_key(|(_, cells)| {
             let mut grades = cells.each_ref().map(|cell| {
                 // A rollout that an operator runs ranks below every problem.
@@ -285,14 +295,15 @@ impl<'a> CellTable<'a> {
                 snapshot.replica_sets.find(&namespace, &name).filter(|_| kind == "ReplicaSet");
             let title =
                 set.and_then(|it| it.metadata.controller()).map_or(&name, |it| &it.name).clone();
-            let release =
-                owner::helm_release(snapshot, &WorkloadKey::new(&kind, &namespace, &name))
-                    .map(str::to_owned);
+            let key = WorkloadKey::new(&kind, &namespace, &name);
+            let release = owner::helm_release(snapshot, &key).map(str::to_owned);
+            let node_count = residents.nodes.get(&key).map_or(0, BTreeSet::len);
             let mut accepted = vec![EventKind::Drain, EventKind::Rollout, EventKind::NodeFailure];
             accepted.retain(|event| cells[*event as usize].accepted.is_some());
             WorkloadAudit {
                 accepted,
                 title,
+                node_count,
                 release,
                 kind,
                 namespace,

@@ -59,6 +59,7 @@ pub(super) fn risk<'k>(
     Some(Risk {
         cause: Cause::Other(Code::PdbMissing),
         severity: Severity::Info,
+        limit: None,
         text: Statement::new(format!(
             "no PDB protects {}, so two drains in a row can stop all replicas",
             abbreviated_sentence_list(&names, 2)

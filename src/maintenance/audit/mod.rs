@@ -22,10 +22,10 @@ use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::{Audit, EventKind, Problem};
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, ObjectRef, Severity};
+use crate::document::finding::{Finding, ObjectRef, RemedyTiming, Severity};
 use crate::document::findings::Findings;
 use crate::document::gap::Gap;
-use crate::document::risk::{Cause, Risk, Risks};
+use crate::document::risk::{Risk, Risks};
 use crate::fixes::FixContext;
 use crate::remediation::lasting::events::Outcomes;
 use crate::remediation::lasting::release::ReleasePlan;
@@ -33,7 +33,7 @@ use crate::remediation::repairs;
 use crate::remediation::risks::causes::{self, EventInfo};
 use crate::remediation::risks::text::MANY_EVENTS;
 use crate::remediation::risks::text::finding_with_occasion;
-use crate::remediation::risks::{notes, postpone_inevitable};
+use crate::remediation::risks::{annotations, limits, notes, postpone_inevitable};
 
 use crate::document::finding::Certainty;
 use crate::document::harm::HarmClass;
@@ -84,6 +84,7 @@ pub(crate) fn assess(
     simulation.trust(&plan);
     // An event decides its gaps for all workloads together. The table decides them for each.
     outcomes.values_mut().for_each(|all| all.retain(|it| it.code != Code::NotAssessed));
+    limits::mark(snapshot, &mut outcomes);
     let present = broken::findings_in_scope(evaluator, snapshot, scope);
     let first_starts = broken::first_starts(&present);
     let broken = broken::assess(evaluator, snapshot, present, &mut outcomes, counts);
@@ -139,6 +140,7 @@ pub(crate) fn assess(
         let (context, options) = (FixContext::new(snapshot, evaluator.install), evaluator.options);
         repairs::add_risks(&mut risks, to_repair, context, &options.kubectl);
         postpone_inevitable(&mut risks);
+        annotations::offer(context, &mut risks, &options.kubectl);
         // This evaluates all events again, and no page shows its result.
         if evaluator.options.advice == AdviceLevel::Document || scope.lists_values {
             fixes = fix_list::build(&simulation, &risks);
@@ -157,7 +159,9 @@ pub(crate) fn assess(
         // The events have reported the findings above `info`.
         let check = RequestCheck::new(snapshot);
         let minor = in_scope.flat_map(|key| check.of_restart(key));
-        let mut minor = Vec::from_iter(minor.filter(|it| it.severity == Severity::Info));
+        let mut minor: Vec<Finding> = minor
+            .filter(|it| it.severity == Severity::Info && it.remedy.timing != RemedyTiming::Never)
+            .collect();
         keep_worst_per_object(&mut minor, &options.accept);
         notes.extend(notes::risks(snapshot, EventInfo::new(EventKind::Rollout, &[]), &minor));
         findings.extend(minor);
@@ -180,8 +184,10 @@ pub(crate) fn assess(
             && problem.finding.severity != Severity::Unknown
             && !prevented.iter().any(|other| problem.is_same(other))
     });
-    let (unavoidable, remaining) =
-        open.cloned().partition(|problem| problem.cause == Cause::WorkerRollout);
+    let remaining = open.cloned().collect();
+    let context = FixContext::new(snapshot, evaluator.install);
+    let limits = limits::risks(context, problems.iter().copied(), &evaluator.options.kubectl);
+    let unavoidable = limits.iter().flat_map(|risk| risk.problems.clone()).collect();
     let mut header = results::build_header("Audit", snapshot, evaluator.install);
     header.still_starting =
         present::starting::matching(snapshot, nodes, |key| scope.contains(&workload_ref(key)));
@@ -200,7 +206,8 @@ pub(crate) fn assess(
             .then(|| values_files::collect(snapshot, &plan, &risks, &fixes)),
         helm_values: fix_list::merge_values(&fixes, &plan),
         for_verify: if is_attached { None } else { plan.cure(None, evaluator.options) },
-        risks,
+        risks: [risks, limits].concat(),
+        failed_nodes: broken::failed_nodes(snapshot, &broken, &evaluator.options.kubectl),
         workloads: table.into_rows(),
         fixes,
         remaining,

@@ -17,6 +17,7 @@ use crate::document::outcome::BLOCKING_CODES;
 use crate::gpustack::install::{self, Install, Installations};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::remediation::risks::causes::{self, EventInfo};
+use crate::remediation::risks::limits;
 use crate::simulation::eviction::model::Effort;
 use crate::simulation::independent::evaluate_each;
 
@@ -103,6 +104,17 @@ impl<'a> Evaluator<'a> {
     ) -> Self {
         let drain = DrainRequest::with_default_flags(options, max_downtime);
         Self { options, drain, install, view: None }
+    }
+
+    /// Returns the problems of some events, as `audit` and the views grade them.
+    pub(crate) fn evaluate_with_limits(
+        &self,
+        snapshot: &Snapshot,
+        events: &BTreeSet<Event>,
+    ) -> Outcomes {
+        let (mut outcomes, _) = self.evaluate(snapshot, events, Depth::Full);
+        limits::mark(snapshot, &mut outcomes);
+        outcomes
     }
 
     /// Returns the problems of some events, and what could not be checked.

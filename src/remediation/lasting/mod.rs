@@ -27,7 +27,7 @@ use crate::remediation::repaired::Faults;
 use crate::remediation::repairs;
 
 use super::risks::text::{MANY_EVENTS, Occasion};
-use super::risks::{causes, lead_with_faults, notes, postpone_inevitable};
+use super::risks::{annotations, causes, lead_with_faults, limits, notes, postpone_inevitable};
 use super::{proposed, write_remedies};
 use events::{Depth, Evaluator, Event, Outcomes, ViewChecks};
 use proof::Simulation;
@@ -121,11 +121,13 @@ pub(crate) fn advise_on_view(
     repairs::add_risks(&mut risks, &broken, context, &options.kubectl);
     lead_with_faults(&mut risks);
     postpone_inevitable(&mut risks);
+    annotations::offer(context, &mut risks, &options.kubectl);
     write_remedies(findings, &risks, &options.kubectl);
     if let Some(install) = install {
         risks.extend(notes::placement_by_chance(snapshot, install, findings, &options.kubectl));
     }
     plan.attach(&mut risks, options);
+    risks.extend(limits::risks(context, &problems, &options.kubectl));
     risks
 }
 

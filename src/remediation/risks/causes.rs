@@ -145,6 +145,12 @@ fn subject(snapshot: &Snapshot, finding: &Finding) -> Option<ObjectRef> {
                         && selectors::contains_labels(selector, &pod.metadata.labels)
                 })
             }
+            "PersistentVolumeClaim" if finding.code == Code::LocalData => {
+                match find(&|pod| pod.spec.claim_names().any(|claim| claim == name)) {
+                    Some(pod) if pod.metadata.controller().is_some() => Some(pod),
+                    _ => return Some(object.clone()),
+                }
+            }
             "Lease" if finding.is_present() => None,
             _ => return Some(object.clone()),
         };

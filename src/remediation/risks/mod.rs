@@ -7,9 +7,12 @@
 //! `causes` gives each finding its workload and its cause. A hazard is one cause for one workload,
 //! and a group has the hazards that may share a risk. A [`Prover`] chooses the cures, and splits a
 //! group whose kinds of cure differ. `steps` has the candidates and the steps in words, and `text`
-//! words a risk. `notes` has the risks of severity `info`.
+//! words a risk. `notes` has the risks of severity `info`, and `limits` those that no user can
+//! remove. `annotations` offers to accept the other outages that have no fix.
 
+pub(crate) mod annotations;
 pub(crate) mod causes;
+pub(crate) mod limits;
 pub(crate) mod notes;
 mod problem_text;
 mod sharing;
@@ -227,6 +230,7 @@ pub(crate) fn build(part: Part<'_>, occasion: Occasion<'_>) -> Option<Risk> {
     Some(Risk {
         cause: hazards.first()?.cause,
         severity: problems.iter().map(|problem| problem.finding.severity).max()?,
+        limit: hazards.first()?.lead().finding.limit,
         text: text::describe(&hazards, occasion),
         workloads,
         cure,

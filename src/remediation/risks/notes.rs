@@ -3,7 +3,7 @@
 use crate::cluster::snapshot::Snapshot;
 use crate::document::audit::EventKind;
 use crate::document::codes::Code;
-use crate::document::finding::{Finding, Severity};
+use crate::document::finding::{Finding, RemedyTiming, Severity};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::abbreviated_sentence_list;
 use crate::document::requests;
@@ -26,6 +26,7 @@ fn risk(snapshot: &Snapshot, event: EventInfo<'_>, code: Code, all: &[Finding]) 
     Some(Risk {
         cause: Cause::Other(code),
         severity: Severity::Info,
+        limit: None,
         text: Statement::new(requests::describe(&own)?),
         workloads: own.iter().map(|it| it.object.clone()).collect(),
         cure: Cure::from_remedy(own.first()?, &own.first()?.remedy),
@@ -62,14 +63,16 @@ pub(crate) fn missing_budgets(
 ) -> Option<Risk> {
     let has_values =
         |finding: &&Finding| finding.fix.as_ref().is_some_and(|fix| !fix.values.is_empty());
-    let mut own: Vec<&Finding> = with_code(findings, Code::PdbMissing).filter(has_values).collect();
-    own.extend(with_code(findings, Code::PdbMissing).find(|finding| !has_values(finding)));
+    let mut fixable = with_code(findings, Code::PdbMissing)
+        .filter(|finding| finding.remedy.timing != RemedyTiming::Never);
+    let mut own: Vec<&Finding> = fixable.clone().filter(has_values).collect();
+    own.extend(fixable.find(|finding| !has_values(finding)));
     let text =
         format!("no PDB protects {}, so two drains in a row can stop all replicas", names(&own));
     of_view(snapshot, &own, text, kubectl)
 }
 
-fn with_code(findings: &[Finding], code: Code) -> impl Iterator<Item = &Finding> {
+fn with_code(findings: &[Finding], code: Code) -> impl Iterator<Item = &Finding> + Clone {
     findings.iter().filter(move |finding| {
         finding.code == code && finding.severity == Severity::Info && !finding.accepted
     })
@@ -96,6 +99,7 @@ fn of_view(
     Some(Risk {
         cause: Cause::Other(first.code),
         severity: Severity::Info,
+        limit: None,
         text: Statement::new(text),
         workloads: findings.iter().map(|finding| finding.object.clone()).collect(),
         cure: Cure { kind: CureKind::Manual, ..cure },

@@ -60,7 +60,11 @@ pub(crate) fn describe_occasion(problem: &Problem, occasion: Occasion<'_>) -> St
 
 /// Returns the finding of a problem for an answer about many events.
 pub(crate) fn finding_with_occasion(problem: &Problem) -> Finding {
-    Finding { occasion: describe_occasion(problem, MANY_EVENTS), ..(*problem.finding).clone() }
+    Finding {
+        occasion: describe_occasion(problem, MANY_EVENTS),
+        hazard: Some(Box::new((problem.cause, problem.subject.clone()))),
+        ..(*problem.finding).clone()
+    }
 }
 
 /// The number of workloads that a sentence names. The rest are counted.

@@ -12,7 +12,7 @@ use crate::document::helm_values::HelmSetting;
 use crate::document::phrasing::{capitalize, pluralize};
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install::{Install, InstallMode};
-use crate::gpustack::serving::find_release;
+use crate::gpustack::serving::find_releases;
 use crate::gpustack::setting::ValuesLocation;
 use crate::gpustack::values::{
     Budget, Field, Hindrance, NodeInfo, Recommendation, Subject, name_override, recommend,
@@ -97,7 +97,7 @@ impl TargetCluster {
             !has_gateway && serving.iter().any(|(_, part)| part.changes_anything());
         let other_release = match nodes {
             NodeInfo::Snapshot(snapshot) if lacks_settings => {
-                find_release(snapshot).map(|(name, _)| name.to_owned())
+                find_releases(snapshot).first().map(|(name, _)| (*name).to_owned())
             }
             _ => None,
         };

@@ -97,7 +97,7 @@ fn check_views_of_defaults(user: &User<'_>) -> Step {
         )?;
     }
     user.expect_opening("leases", "AT-RISK", "admits no job")?;
-    user.expect_opening("pdb", "SAFE", "No PDB blocks a drain")
+    user.expect_opening("pdb", "SKIPPED", "GPUStack has no PDB")
 }
 
 fn check_views_of_replicas(user: &User<'_>) -> Step {

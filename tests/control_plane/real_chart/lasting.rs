@@ -19,6 +19,9 @@ pub fn run_trial(name: &Path, components: &Path) -> Vec<String> {
     if layouts::NAMES.contains(&name.as_ref()) {
         return layouts::run_trial(&name, components);
     }
+    if super::clean_bill::NAMES.contains(&name.as_ref()) {
+        return super::clean_bill::run_trial(&name, components);
+    }
     if name == super::latency::NAME {
         return super::latency::run_trial(components);
     }

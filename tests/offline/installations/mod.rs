@@ -16,7 +16,7 @@ use serde_json::Value;
 use crate::advice_laws::deviating_values;
 use crate::fields::{list, text};
 use crate::runner::{Formats, Input};
-use chart::{KUEUE, SERVER, WORKER};
+use chart::{KUEUE, NAMESPACE, WORKER};
 use cluster::{Advice, Cluster};
 use generate::{Installation, NodeKind};
 
@@ -46,6 +46,8 @@ enum Law {
     Zones,
     /// `verify` passes, or names only what no setting fixes. No command advises undoing a setting.
     Verify,
+    /// `audit` has only limits, or each of its risks names something that the user can do.
+    CleanBill,
     /// The replicas are apart again after a drain, a restart and the replacement of a node.
     Separation,
     /// If nodes leave for good and two remain, new values let the drains finish again.
@@ -96,6 +98,7 @@ impl Trial {
         let is_impaired = self.installation().has_impaired_node();
         if self.installation().count_usable() > 1 {
             self.check_verify(&report)?;
+            self.check_clean_bill()?;
             self.check_advice_keeps_settings(&ordinary[0])?;
             if !is_impaired || ordinary.len() > 2 {
                 self.clone().check_separation(&ordinary[0], &report)?;
@@ -196,17 +199,32 @@ impl Trial {
     fn check_verify(&self, report: &str) -> Outcome {
         self.reach(Law::Verify);
         let document = self.cluster.ask(&format!("verify {WITHOUT_LEASES}"), Formats::Json)?;
-        for risk in list(&document["risks"]).iter().filter(|risk| risk["severity"] != "info") {
+        for risk in counted_risks(&document) {
             let has_setting = !list(&risk["cure"]["releases"]).is_empty();
             let mut names = list(&risk["workloads"]).iter().map(|workload| text(&workload["name"]));
-            let is_announced =
-                names.next().is_some_and(|name| name == SERVER || may_share_node(report, name));
+            let is_announced = names.next().is_some_and(|name| may_share_node(report, name));
             ensure(
                 (self.installation().has_impaired_node() || is_announced) && !has_setting,
                 || format!("verify says: {} To do: {}", risk["text"], risk["cure"]["text"]),
             )?;
         }
         Ok(())
+    }
+
+    fn check_clean_bill(&self) -> Outcome {
+        self.reach(Law::CleanBill);
+        let document = self.cluster.ask(&format!("audit {WITHOUT_LEASES}"), Formats::Json)?;
+        // The owner of any other workload can accept its outage.
+        for risk in counted_risks(&document).filter(|risk| risk["cure"]["isInevitable"] == true) {
+            let is_of_chart = |workload: &Value| workload["namespace"] == NAMESPACE;
+            ensure(!list(&risk["workloads"]).iter().any(is_of_chart), || {
+                format!("audit fails, and has nothing to do: {}", risk["text"])
+            })?;
+        }
+        let passes = document["verdict"] == "safe";
+        ensure(passes == counted_risks(&document).next().is_none(), || {
+            format!("audit is {}: {}", document["verdict"], document["headline"])
+        })
     }
 
     fn check_advice_keeps_settings(&self, node: &str) -> Outcome {
@@ -276,6 +294,12 @@ impl Trial {
         let wanted = if self.installation().minor < LABEL_KEYS_SINCE { 2 } else { 3 };
         ensure(workers.is_none_or(|count| count >= wanted), || format!("{workers:?} workers run"))
     }
+}
+
+fn counted_risks(document: &Value) -> impl Iterator<Item = &Value> {
+    list(&document["risks"])
+        .iter()
+        .filter(|risk| risk["severity"] != "info" && risk["limit"] != true)
 }
 
 fn ensure(holds: bool, describe: impl FnOnce() -> String) -> Outcome {
