@@ -146,7 +146,17 @@ const fn title_of_code(code: Code) -> &'static str {
 }
 
 /// The position of a problem in the order of harm. A greater one is worse.
-pub(crate) type Rank = (HarmClass, bool, bool, Severity, Certainty, bool, bool, Harm);
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Rank {
+    pub class: HarmClass,
+    stops_others: bool,
+    stops_asked_drain: bool,
+    severity: Severity,
+    certainty: Certainty,
+    is_primary: bool,
+    rejects_new_pods: bool,
+    harm: Harm,
+}
 
 impl Problem {
     pub(crate) fn is_unsafe(&self) -> bool {
@@ -173,18 +183,16 @@ impl Problem {
             }
             _ => (finding.harm.class, finding.certainty),
         };
-        let stops_others = matches!(self.cause, Cause::WebhookDeadlock | Cause::ControlPlaneLost);
-        let is_primary = !finding.follows_from_outage();
-        (
+        Rank {
             class,
-            stops_others,
-            self.stops_asked_drain,
-            finding.severity,
+            stops_others: matches!(self.cause, Cause::WebhookDeadlock | Cause::ControlPlaneLost),
+            stops_asked_drain: self.stops_asked_drain,
+            severity: finding.severity,
             certainty,
-            is_primary,
-            finding.statement.as_ref().is_some_and(|statement| statement.rejects_new_pods),
-            finding.harm,
-        )
+            is_primary: !finding.follows_from_outage(),
+            rejects_new_pods: finding.statement.as_ref().is_some_and(|it| it.rejects_new_pods),
+            harm: finding.harm,
+        }
     }
 
     /// Returns whether a view has found it in the cluster as it is.

@@ -49,7 +49,7 @@ impl<'a> Group<'a> {
         self.problems().any(|problem| {
             let finding = &problem.finding;
             problem.platform.is_some() && !finding.stays_up
-                || problem.rank().0 == HarmClass::DataLoss
+                || problem.rank().class == HarmClass::DataLoss
         })
     }
 

@@ -46,7 +46,7 @@ pub(super) fn workload_issues(
     let all = [
         host_ports::port_collision_issue(context, index, entry),
         replacement_frequency(trace, index, |_, replacement| {
-            replacement_crashes(trace, replacement, true)
+            crash_of(trace, replacement) == Some(Crash::ObstacleOnNode)
         })
         .map(|frequency| not_running_issue(context, index, entry, frequency)),
         preemption::preemption_issue(context, index, entry),
@@ -93,20 +93,19 @@ fn unless_never(frequency: Frequency) -> Option<Frequency> {
     (frequency != Frequency::Never).then_some(frequency)
 }
 
-/// Returns whether a scheduled replacement fails to run: because of an obstacle on its node if
-/// `by_obstacle` is set, and because of a host port conflict otherwise.
-pub(super) fn replacement_crashes(
-    trace: &Trace<'_>,
-    replacement: &SimulatedPod,
-    by_obstacle: bool,
-) -> bool {
-    match replacement.progress {
-        ReplacementStage::Placed { crashes: true, node } => {
-            let obstacle = trace.model.controllers[replacement.controller].obstacle_on(node);
-            obstacle.is_some() == by_obstacle
-        }
-        _ => false,
-    }
+/// Why a scheduled replacement fails to run.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Crash {
+    ObstacleOnNode,
+    HostPort,
+}
+
+pub(super) fn crash_of(trace: &Trace<'_>, replacement: &SimulatedPod) -> Option<Crash> {
+    let ReplacementStage::Placed { crashes: true, node } = replacement.progress else {
+        return None;
+    };
+    let obstacle = trace.model.controllers[replacement.controller].obstacle_on(node);
+    Some(if obstacle.is_some() { Crash::ObstacleOnNode } else { Crash::HostPort })
 }
 
 /// Builds the command that lists the pods in the workload's namespace.

@@ -24,7 +24,7 @@ use crate::simulation::eviction::trace::Trace;
 use crate::simulation::frequency::Frequency;
 
 use super::CheckContext;
-use super::causes::{replacement_crashes, replacement_frequency};
+use super::causes::{Crash, crash_of, replacement_frequency};
 use super::issue::WorkloadIssue;
 use super::remaining::describe_loss;
 use super::replacements::drained_nodes_label;
@@ -36,7 +36,7 @@ pub(super) fn port_collision_issue(
 ) -> Option<WorkloadIssue> {
     let trace = context.trace;
     let frequency =
-        replacement_frequency(trace, id, |_, pod| replacement_crashes(trace, pod, false))?;
+        replacement_frequency(trace, id, |_, pod| crash_of(trace, pod) == Some(Crash::HostPort))?;
 
     // The uncordon does not end the crash loop, so it counts even while other replicas run.
     let (min_severity, crashes, starts) = match frequency {

@@ -101,7 +101,7 @@ fn a_fault_that_exists_now_ranks_above_a_missing_safeguard() {
     let standing = |code| {
         let mut problem = problem("web", Cause::Other(code), Severity::AtRisk, HarmClass::Outage);
         (problem.event, problem.finding.code) = (EventKind::CurrentState, code);
-        problem.rank().0
+        problem.rank().class
     };
     assert_eq!(standing(Code::ReplicasNotReady), HarmClass::NeedsAction);
     assert_eq!(standing(Code::WebhookSingleEndpoint), HarmClass::Extension);
