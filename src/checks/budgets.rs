@@ -17,7 +17,7 @@ use crate::fixes::budget::{self, BudgetEdit};
 use crate::fixes::{Blocker, Fix};
 use crate::kubernetes::disruption::BudgetStatus;
 use crate::kubernetes::pdb_analysis;
-use crate::kubernetes::selectors;
+use crate::kubernetes::{selectors, workloads};
 
 use super::{join_names, new_finding, object_ref};
 
@@ -77,6 +77,12 @@ pub(crate) fn uncomputable_finding(
     let message = format!("PDB {name} allows no eviction, as its status cannot be computed");
     let remedy =
         match budget::lasting_edit(snapshot, budget, &BudgetEdit::IntegerMinAvailable(keep)) {
+            Ok(_)
+                if keep == 0
+                    && let Some(remedy) = narrower_selector(snapshot, budget) =>
+            {
+                remedy.into()
+            }
             Ok(_) if keep == 0 => without_threshold(budget, pod).into(),
             Ok(fix) => Advice::from(Fix {
                 text: format!("give PDB {name} an integer minAvailable"),
@@ -91,6 +97,21 @@ pub(crate) fn uncomputable_finding(
         .with_fact(format!("the disruption controller reports: {why}"))
         .with_consequence("a drain hangs on any node that runs one of its pods")
         .with_remedy(remedy)
+}
+
+/// Advises on a PDB that selects the pods of a Job beside those of a workload that never ends.
+fn narrower_selector(snapshot: &Snapshot, budget: &PodDisruptionBudget) -> Option<Remedy> {
+    let selector = budget.spec.selector.as_ref()?;
+    let pods = snapshot.pods.loaded_in_namespace(&budget.metadata.namespace).iter();
+    let selected = pods.filter(|pod| selectors::matches(selector, &pod.metadata.labels));
+    let keys: Vec<_> = selected.filter_map(|pod| workloads::workload_key(snapshot, pod)).collect();
+    let job = keys.iter().find(|key| key.kind == WorkloadKind::Job)?;
+    let lasting = (keys.iter())
+        .find(|key| matches!(key.kind, WorkloadKind::Deployment | WorkloadKind::StatefulSet))?;
+    Some(Remedy::new(format!(
+        "narrow the selector of PDB {} to the pods of {}. It also selects those of Job {}, even after they have ended",
+        budget.metadata.name, lasting.name, job.name
+    )))
 }
 
 /// Advises on a PDB of pods without a scale, if only a `minAvailable` of 0 would allow an eviction.
