@@ -128,7 +128,7 @@ impl<'a> Answer<'a> {
     fn explain_verdict(self) -> Option<String> {
         let first = self.first_risk().filter(|risk| risk.severity < Severity::Unsafe)?;
         if self.verdict == Verdict::Unknown && first.is_present() {
-            return Some("something is broken now, and not everything could be checked".to_owned());
+            return Some("Something is broken now, and not everything could be checked".to_owned());
         }
         let groups = self.groups();
         let count = groups.iter().filter(|group| group.risk.severity == Severity::Unsafe).count();

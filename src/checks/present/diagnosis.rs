@@ -87,7 +87,12 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
             return false;
         }
 
+        // Its own status says whether the pods that were not read include a Ready one.
+        let reports_none = self.deployment().is_some_and(|deployment| {
+            deployment.status.observed_generation > 0 && deployment.status.ready_replicas == 0
+        });
         snapshot.pods.in_namespace(&self.key.namespace).is_err()
+            && (!reports_none || self.pods.is_empty())
             || self.reported_ready() > saturating_i64(self.pods.len())
     }
 

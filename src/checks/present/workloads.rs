@@ -27,7 +27,14 @@ use super::restarts;
 /// Reports workloads that are down, or that have fewer Ready pods than replicas.
 pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
-    for workload in facts.workloads.iter().filter(|workload| workload.unread.is_none()) {
+    // A stuck pod that was read is a fact, whatever else the files lack.
+    let has_stuck_pod = |pods: &[&Pod]| {
+        pods.iter().any(|pod| pod.node().is_some() && health::fault(facts.snapshot, pod).is_some())
+    };
+    for workload in &facts.workloads {
+        if workload.unread.is_some() && !has_stuck_pod(&workload.pods) {
+            continue;
+        }
         let state =
             WorkloadState::new(facts, &workload.key, workload.pods.clone(), workload.desired);
         findings.extend(report(&state, workload.desired.is_some()));
