@@ -23,6 +23,12 @@ pub(super) fn adjust(state: &WorkloadState<'_, '_>, pod: &Pod, mut cause: RootCa
         return cause;
     }
     let Some(workload) = Workload::find(state.snapshot, &state.key) else { return cause };
+    if state.deployment().is_some()
+        && !workload.is_paused()
+        && has_working_revision(state, &workload, pod)
+    {
+        return offer_rollback(state, cause);
+    }
     if workload.updates_pods() && !state.stateful_set().is_some_and(stateful_set::is_ordered) {
         return cause;
     }
@@ -41,6 +47,25 @@ pub(super) fn adjust(state: &WorkloadState<'_, '_>, pod: &Pod, mut cause: RootCa
         format!("delete {pod_name}, which keeps the old one")
     };
     cause.advice.remedy.text.push_str(&format!(". If you change its template, then {then}"));
+    cause
+}
+
+/// Returns whether a scheduled pod has the current template, and only pods of an older one are Ready.
+fn has_working_revision(state: &WorkloadState<'_, '_>, workload: &Workload, pod: &Pod) -> bool {
+    let (current, old) = revision::split_by_revision(state.snapshot, workload, &state.pods);
+    pod.node().is_some()
+        && current.iter().any(|own| own.key() == pod.key())
+        && !current.iter().any(|own| state.facts.is_ready(own))
+        && old.iter().any(|own| state.facts.is_ready(own))
+}
+
+/// It prints no `rollout undo`, because the revision before the current one need not be the Ready one.
+fn offer_rollback(state: &WorkloadState<'_, '_>, mut cause: RootCause) -> RootCause {
+    let text = &mut cause.advice.remedy.text;
+    *text = format!(
+        "roll {} back to its Ready revision, unless the new one has migrated its data. Or {text}",
+        state.key.name
+    );
     cause
 }
 
