@@ -27,4 +27,4 @@ cases:
   a rollout with Recreate may stall:
     {ask: [rollout-preflight, deployment/solo, -n, app], verdict: at-risk, exit: 1, findings: [rollout-stalls]}
   its failure says that it is NotReady:
-    {ask: [node-failure, n1], verdict: safe, exit: 0, document: {/brokenNow: [n1 is NotReady, solo is down]}}
+    {ask: [node-failure, n1], verdict: safe, exit: 0, document: {/brokenNow: [n1 is NotReady, solo is down, n2 is NotReady]}}

@@ -7,16 +7,18 @@ use crate::catalog::providers::Provider;
 use crate::checks::workload_ref;
 use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
+use crate::document::codes::Code;
 use crate::document::finding::ObjectRef;
 use crate::document::kubectl::CommandBuilder;
+use crate::document::phrasing::{describe_nodes, singular_or_plural};
 use crate::gpustack::install::Install;
 use crate::kubernetes::control_plane::ControlPlane;
 use crate::kubernetes::health;
 use crate::kubernetes::workloads::{WorkloadKey, workload_key};
 use crate::simulation::health::WorkloadPods;
 
-/// Describes what is broken for a prediction: those of `nodes` that are down, DNS, the
-/// [`super::outages`], etcd, and the workloads on `nodes`.
+/// Describes what is broken for a prediction: webhooks that reject pods, those of `nodes` that are
+/// down, DNS, the other [`super::outages`], etcd, the workloads on `nodes`, and other dead nodes.
 pub(crate) fn for_prediction(
     snapshot: &Snapshot,
     install: Option<&Install<'_>>,
@@ -29,7 +31,10 @@ pub(crate) fn for_prediction(
 
     let down =
         nodes.iter().filter(|name| snapshot.nodes.find("", name).is_some_and(health::is_down));
-    let mut lines: Vec<String> = down.map(|name| format!("{name} is NotReady")).collect();
+    let (webhooks, outages): (Vec<_>, Vec<_>) =
+        outages.into_iter().partition(|outage| outage.code == Code::WebhookDown);
+    let mut lines: Vec<String> = webhooks.into_iter().map(|outage| outage.message).collect();
+    lines.extend(down.map(|name| format!("{name} is NotReady")));
 
     let system_pods = snapshot.pods.loaded_in_namespace("kube-system").iter();
     let dns = system_pods.filter(|pod| Provider::of(pod) == Some(Provider::Dns));
@@ -39,7 +44,23 @@ pub(crate) fn for_prediction(
 
     let local = nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
     lines.extend(describe_down_workloads(snapshot, local, &mut named));
+    if !nodes.is_empty() {
+        lines.extend(other_dead_nodes(snapshot, nodes));
+    }
     lines
+}
+
+/// Names the nodes that are down, apart from those of an event and those that come or go.
+fn other_dead_nodes(snapshot: &Snapshot, of_event: &[String]) -> Option<String> {
+    let dead = snapshot.nodes.loaded().iter().filter(|node| {
+        health::is_down(node)
+            && !of_event.contains(&node.metadata.name)
+            && !health::is_joining(snapshot, node)
+            && health::is_about_to_be_deleted(snapshot, node) == Some(false)
+    });
+    let names: Vec<String> = dead.map(|node| node.metadata.name.clone()).collect();
+    let is = singular_or_plural(names.len(), "is", "are");
+    (!names.is_empty()).then(|| format!("{} {is} NotReady", describe_nodes(&names)))
 }
 
 /// An etcd that has lost members with their nodes, and can lose no other.
