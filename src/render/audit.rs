@@ -171,7 +171,7 @@ impl Audit {
             answer.first_fixes()
         };
         if !options.change.is_reviewed {
-            steps.extend(self.failed_nodes.iter().flat_map(release_steps));
+            steps.extend(release_steps(&self.failed_nodes, options.wide));
         }
         if let Some(cure) = &self.for_verify
             && answer.upgrade_step().is_none()

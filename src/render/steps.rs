@@ -5,7 +5,7 @@ use crate::document::codes::Code;
 use crate::document::cure_step::{CureStep, Generate, StepRole};
 use crate::document::finding::Severity;
 use crate::document::helm_values::{HelmSetting, ReleaseValues};
-use crate::document::phrasing::abbreviated_sentence_list;
+use crate::document::phrasing::{abbreviated_sentence_list, pluralize};
 use crate::document::risk::{Cure, Risk};
 use crate::document::script::Script;
 use crate::document::stuck::FailedNode;
@@ -265,9 +265,21 @@ pub(super) fn undo_step(heading: &str, commands: &[PlanCommand]) -> Option<Step>
 }
 
 /// Lists the steps for a node that has already failed.
-pub(super) fn release_steps(node: &FailedNode) -> Vec<Step> {
-    let when = format!("To release the pods of {}", node.node);
-    emergency_steps(&when, &node.emergency_steps, &node.after_repair)
+pub(super) fn release_steps(nodes: &[FailedNode], wide: bool) -> Vec<Step> {
+    const MAX_NODES: usize = 2;
+
+    let mut all: Vec<Vec<Step>> = Vec::new();
+    for node in nodes {
+        let when = format!("To release the pods of {}", node.node);
+        all.push(emergency_steps(&when, &node.emergency_steps, &node.after_repair));
+    }
+    all.retain(|steps| !steps.is_empty());
+    if !wide && all.len() > MAX_NODES {
+        let more = pluralize(all.len() - 1, "more node");
+        all.truncate(1);
+        all[0][0].notes.push(format!("-o wide has these steps for {more}."));
+    }
+    all.into_iter().flatten().collect()
 }
 
 /// Lists the steps for a failed node after the words `when`, and then those for after its repair.

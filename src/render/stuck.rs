@@ -48,10 +48,13 @@ impl Report for StuckNodes {
         let stuck = self.nodes.iter().filter(|node| node.state == HeldState::Stuck);
         let mut steps: Vec<Step> =
             stuck.clone().flat_map(|node| plan_steps(node, options.wide)).collect();
-        for node in &self.failed_nodes {
-            tables.push(Listing::new("Failed nodes", waiting_table(node, options.wide)));
-            steps.extend(release_steps(node));
+        if !self.failed_nodes.is_empty() {
+            tables.push(Listing::new(
+                "Failed nodes",
+                waiting_table(&self.failed_nodes, options.wide),
+            ));
         }
+        steps.extend(release_steps(&self.failed_nodes, options.wide));
         steps.extend(remedy_steps(self));
 
         let hints = stuck
@@ -151,10 +154,13 @@ fn held_for(node: &HeldNode) -> String {
     }
 }
 
-/// Lists the pods that wait for a failed node.
-fn waiting_table(node: &FailedNode, wide: bool) -> Table {
+/// Lists the pods that wait for failed nodes, first those that need a person.
+fn waiting_table(nodes: &[FailedNode], wide: bool) -> Table {
     let mut table = Table::new(&["NODE", "POD", "WHY"], 2).limited("pod", wide);
-    for pod in &node.waiting {
+    let mut rows: Vec<_> =
+        nodes.iter().flat_map(|node| node.waiting.iter().map(move |pod| (node, pod))).collect();
+    rows.sort_by_key(|(_, pod)| !pod.needs_action);
+    for (node, pod) in rows {
         let name = Cell::new(format!("{}/{}", pod.namespace, pod.pod));
         let name = name.tinted(pod.needs_action.then_some(Tint::Bad));
         table.push(vec![Cell::new(&node.node), name, Cell::new(&pod.why)], Vec::new());

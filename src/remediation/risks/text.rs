@@ -185,7 +185,9 @@ fn describe_faults(fault: Fault, first: &Hazard, others: &[&Hazard]) -> Statemen
         sentences.push(format!("{} {block} drains now", pluralize(budgets, "PDB")));
     }
 
-    let subjects = std::iter::once(&first).chain(others).map(|hazard| &hazard.lead().subject);
+    let subjects = std::iter::once(&first).chain(others).map(|hazard| {
+        if fault == Fault::NodeDown { &hazard.subject } else { &hazard.lead().subject }
+    });
     if let [_, broken @ ..] = names_of(subjects).as_slice()
         && !broken.is_empty()
     {

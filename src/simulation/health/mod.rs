@@ -258,7 +258,15 @@ impl<'a> WorkloadPods<'a> {
             PodFault::NodeDown { .. } | PodFault::Terminating => !self.is_complete(),
             _ => true,
         });
-        counted.min_by_key(|(pod, fault)| (self.awaits_node(pod, *fault), *fault))
+        // If the replacements exist, their fault decides, and not that of a pod on its way out.
+        let is_replaced =
+            count(self.pods.iter().filter(|pod| !pod.metadata.is_terminating())) >= self.desired;
+        counted.min_by_key(|(pod, fault)| {
+            let is_leftover = is_replaced
+                && pod.metadata.is_terminating()
+                && matches!(fault, PodFault::NodeDown { .. });
+            (self.awaits_node(pod, *fault), is_leftover, *fault)
+        })
     }
 
     /// Returns whether a pod is unschedulable, and may still get room or a new node.
