@@ -95,6 +95,15 @@ fn of_stopped_maintenance(
         let left = of_run(snapshot, &records, true, kubectl).evidence;
         left.into_iter().map(|change| format!("it has left {change}")).collect()
     };
+    if progress.step.fault.is_some() {
+        left.push(
+            "with --resume skip, its command continues without the repair, so the fault stays"
+                .to_owned(),
+        );
+        left.push(
+            "with --resume redo, it drains that step's nodes and runs their work again".to_owned(),
+        );
+    }
     left.push("giving it up deletes its progress".to_owned());
     let repair = if progress.step.fault.is_some() { "repair what is broken. Then " } else { "" };
 
