@@ -124,7 +124,7 @@ impl<'a> GroupModel<'a> {
         for plan in plans {
             model.add_rollout(plan, &own);
         }
-        for pod in simulator.pending.iter().filter(|pod| !own.contains(&pod.key())) {
+        for pod in simulator.rivals_of(plans, &own) {
             let rival = model.pod_model(pod, None, &own);
             let prepared = Some(Rc::new(PreparedPod::new(&IncomingPod::from_pod(pod))));
             model.pods.push(PodModel { prepared, ..rival });

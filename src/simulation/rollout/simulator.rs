@@ -1,5 +1,6 @@
 //! The cluster in which rollouts are simulated: its placed pods, and the Services that the API server calls.
 
+use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 use foldhash::HashMap;
@@ -20,7 +21,7 @@ use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
 use crate::simulation::apply::admission::{TerminationBlocker, termination_blocker};
 
 use super::daemon_set;
-use super::plan::{Rollout, Workload};
+use super::plan::{Plan, Rollout, Workload};
 
 /// Largest number of other workloads' Pending pods that compete for room.
 const MAX_RIVALS: usize = 200;
@@ -109,6 +110,37 @@ impl<'a> Simulator<'a> {
             room_only: true,
             lowest_priority,
         }
+    }
+
+    /// Returns the Pending pods of other workloads that may get a node during some rollouts. Only the
+    /// pods of those rollouts, which are `own`, give up any room.
+    pub(super) fn rivals_of(
+        &self,
+        plans: &[Plan<'_>],
+        own: &BTreeSet<(&str, &str)>,
+    ) -> Vec<&'a Pod> {
+        let mut rivals: Vec<&Pod> = self.pending.clone();
+        rivals.retain(|pod| !own.contains(&pod.key()));
+        if rivals.is_empty() {
+            return rivals;
+        }
+        let mut vacated = self.placement.clone();
+        for pod in plans.iter().flat_map(Plan::existing_pods) {
+            if let Some(node) = pod.node().and_then(|name| vacated.node_id(name)) {
+                vacated.remove(node, &pod.metadata.namespace, &pod.metadata.name);
+            }
+        }
+
+        let may_fit = |pod: &Pod| {
+            scheduling::depends_on_other_pods(&pod.spec)
+                || scheduling::fits_anywhere(&vacated, &IncomingPod::from_pod(pod), true)
+        };
+        let alike = rivals.chunk_by(|one, next| {
+            one.spec == next.spec
+                && one.metadata.labels == next.metadata.labels
+                && one.metadata.namespace == next.metadata.namespace
+        });
+        alike.filter(|pods| may_fit(pods[0])).flatten().copied().collect()
     }
 
     pub(crate) fn has_room_for(&self, pod: &Pod) -> bool {
