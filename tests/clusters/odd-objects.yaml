@@ -1,8 +1,6 @@
 nodes: [n1, n2]
 cases:
-  a namespace on a cluster-scoped object does not hide other objects:
-    {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica]}
-  null and unknown fields are treated as absent:
+  null and unknown fields, and a namespace on a cluster-scoped object, change nothing:
     {ask: [n1], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica]}
 ---
 apiVersion: apps/v1
