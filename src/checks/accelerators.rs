@@ -93,7 +93,7 @@ pub(crate) fn assess(
         }
     }
     gaps.extend(claimed_devices_gap(snapshot, nodes));
-    findings.extend(check_pending_pods(snapshot, nodes, &request.kubectl));
+    findings.extend(check_present_faults(snapshot, nodes, &request.kubectl));
     findings.extend(check_autoscalers(snapshot, &request.kubectl));
     let about = object_ref("Namespace", "", "default");
     let rows = Accelerators { nodes: rows };
@@ -120,7 +120,7 @@ fn claimed_devices_gap(snapshot: &Snapshot, nodes: &[String]) -> Option<Gap> {
 }
 
 /// Reports the pods that are stuck without an accelerator, and could run on one of `nodes`.
-fn check_pending_pods(
+fn check_present_faults(
     snapshot: &Snapshot,
     nodes: &[String],
     kubectl: &CommandBuilder,
@@ -136,7 +136,10 @@ fn check_pending_pods(
             && asks_for_nodes(pod)
     });
     let facts = ClusterFacts::new(snapshot, None, kubectl, false);
-    present::workloads::of_pending_pods(&facts, pending)
+    let mut findings = present::devices::check(&facts);
+    findings.retain(|lost| nodes.is_empty() || nodes.contains(&lost.object.name));
+    findings.extend(present::workloads::of_pending_pods(&facts, pending));
+    findings
 }
 
 /// Returns the pod's accelerator requests.

@@ -164,6 +164,9 @@ pub struct Remedy {
     /// The Service of a webhook that is down already, if its repair is the remedy.
     #[serde(skip)]
     pub broken_service: Option<Box<ObjectRef>>,
+    /// The other node that would take the pod after this step, or after its alternative.
+    #[serde(skip)]
+    pub spare_node: Option<String>,
 }
 
 impl Remedy {

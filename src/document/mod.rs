@@ -53,6 +53,7 @@ pub mod script;
 pub(crate) mod seconds;
 pub mod statement;
 pub(crate) mod stuck;
+pub(crate) mod unplaced;
 pub(crate) mod upgrade;
 pub mod values_file;
 pub(crate) mod values_lint;

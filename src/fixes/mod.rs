@@ -29,6 +29,7 @@ pub(crate) mod restart;
 pub(crate) mod scale;
 pub(crate) mod spread;
 pub(crate) mod strategy;
+pub(crate) mod unplaced;
 
 use std::collections::BTreeMap;
 

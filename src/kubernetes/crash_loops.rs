@@ -8,8 +8,8 @@ use std::collections::BTreeSet;
 
 use crate::cluster::objects::{Container, ContainerExit, ContainerStatus, Pod};
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::clock;
 use crate::kubernetes::workloads::{self, replica_set};
+use crate::kubernetes::{clock, health, probes, startup};
 
 pub(crate) const BACK_OFF: &str = "CrashLoopBackOff";
 pub(crate) const OUT_OF_MEMORY: &str = "OOMKilled";
@@ -115,6 +115,32 @@ fn stopped_with_its_node(snapshot: &Snapshot, pod: &Pod, status: &ContainerStatu
 /// has lost it, the kubelet makes up an exit without times (`pkg/kubelet/kubelet_pods.go`).
 fn is_reboot(exit: &ContainerExit) -> bool {
     exit.exit_code == 255 && exit.reason == "Unknown" || exit.reason == "ContainerStatusUnknown"
+}
+
+/// Returns the probe that has probably stopped a container before its pod was ever Ready, and the
+/// seconds that it allows. The kubelet reports such a kill only in an event (`pkg/kubelet/prober`).
+pub(crate) fn killing_probe(
+    snapshot: &Snapshot,
+    pod: &Pod,
+    container: &str,
+) -> Option<(&'static str, u32)> {
+    let status = pod.status.container_statuses.iter().find(|status| status.name == container)?;
+    let spec = pod.spec.containers.iter().find(|spec| spec.name == container)?;
+    let ((probe, limit), exit) = (probes::start_limit(spec)?, status.last_exit()?);
+    let times = status.times.as_ref()?;
+    let seconds = times.last_end.get()?.as_second() - times.last_start.get()?.as_second();
+
+    let grace = i64::from(startup::grace_seconds(&pod.spec));
+    // The first check comes within one period, so the kill can be that much earlier or later.
+    let slack = i64::from(limit) / 3;
+    let expected = i64::from(limit) - slack..=(i64::from(limit) + slack).saturating_add(grace);
+    let unready = health::seconds_unready(snapshot, pod)?;
+    let unready_since = clock::now_on(snapshot, pod.node())?.as_second() - unready;
+    let is_suspect = matches!(exit.exit_code, 0 | 137 | 143)
+        && exit.reason != OUT_OF_MEMORY
+        && expected.contains(&seconds)
+        && unready_since <= times.last_start.get()?.as_second();
+    is_suspect.then_some((probe, limit))
 }
 
 /// Describes the end of a container's last run, such as `OOMKilled` or `exit code 1`.

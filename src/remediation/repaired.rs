@@ -16,7 +16,7 @@ use crate::document::kubectl::CommandBuilder;
 use crate::document::origin::{Fault, Origin};
 use crate::document::risk::Cause;
 use crate::fixes::Fix;
-use crate::kubernetes::workloads;
+use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::apply::nodes::set_cordoned;
 use crate::simulation::apply::recovery;
 use crate::what_if;
@@ -53,7 +53,7 @@ impl Faults {
     /// Returns the cluster without the faults, or `None` if no repair can be simulated.
     pub(crate) fn repair(&self, snapshot: &Snapshot) -> Option<Snapshot> {
         let (mut nodes, mut keys) = (BTreeSet::new(), BTreeSet::new());
-        for Origin { fault, object, .. } in self.origins() {
+        for origin @ Origin { fault, object, .. } in self.origins() {
             match fault {
                 Fault::NodeDown | Fault::NodePressure | Fault::NodeCondition => {
                     nodes.insert(object.name.as_str());
@@ -64,7 +64,7 @@ impl Faults {
                 | Fault::Unready
                 | Fault::Starting
                 | Fault::Terminating => {
-                    keys.insert(causes::workload_key(object));
+                    keys.extend(broken_workloads(origin));
                 }
                 // These have a fix.
                 Fault::Cordon | Fault::HostPort | Fault::ScaledToZero => {}
@@ -117,7 +117,7 @@ impl Faults {
         }
         let on_nfs: BTreeSet<_> = providers::users_of_nfs(snapshot).map(|pod| pod.key()).collect();
         let mut affected = BTreeSet::new();
-        for key in self.origins().map(|origin| causes::workload_key(&origin.object)) {
+        for key in self.origins().flat_map(broken_workloads) {
             let pods = workloads::pods_of(snapshot, &key);
             // Its storage may be on any node.
             if pods
@@ -178,8 +178,26 @@ impl Faults {
                 && follows_from(problem, faults)
             {
                 blame(problem, faults[0]);
+            } else if let Some(fault) = self.root_of(problem) {
+                blame(problem, fault);
             }
         }
+    }
+
+    /// Returns the fault of the node or the Service whose repair is the remedy of a problem.
+    fn root_of(&self, problem: &Problem) -> Option<&Finding> {
+        let remedy = &problem.finding.remedy;
+        self.0.iter().filter(|fault| fault.affects_verdict()).find(|fault| {
+            match fault.origin.as_deref() {
+                Some(Origin { fault: Fault::NodeCondition, object, .. }) => {
+                    remedy.spare_node.as_ref() == Some(&object.name)
+                }
+                Some(Origin { fault: Fault::NoBackend, object, .. }) => {
+                    remedy.broken_service.as_deref() == Some(object)
+                }
+                _ => false,
+            }
+        })
     }
 
     /// Prefers a fault of the problem's own workload or node to one that can affect any.
@@ -231,6 +249,13 @@ impl Faults {
         }
         repaired
     }
+}
+
+/// Returns the workloads to repair. The fault of a registry shows in those that pull from it.
+fn broken_workloads(origin: &Origin) -> impl Iterator<Item = WorkloadKey> {
+    let own = std::slice::from_ref(&origin.object);
+    let objects = if origin.object.namespace.is_some() { own } else { &origin.workloads };
+    objects.iter().map(causes::workload_key)
 }
 
 /// Returns whether a problem follows from the pods that these findings of its workload miss.

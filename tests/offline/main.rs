@@ -46,6 +46,7 @@ mod suggestions;
 #[path = "../support/switches.rs"]
 mod switches;
 mod timeline;
+mod unplaced;
 #[path = "../support/unread.rs"]
 mod unread;
 mod variants;
@@ -77,6 +78,7 @@ fn main() {
     trials.extend(captures::trials());
     trials.extend(grading::trials());
     trials.extend(obstacles::trials());
+    trials.extend(unplaced::trials());
     trials.extend(incidents::trials(extent));
     trials.extend(timeline::trials());
     trials.extend(snapshots::trials());

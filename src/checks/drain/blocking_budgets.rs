@@ -4,7 +4,7 @@
 //! never regains a healthy pod: its spec allows no eviction, or a replacement does not become Ready.
 //! The node then stays cordoned and half drained.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::causes::describe_unproven_template;
 use super::{CheckContext, DrainCheck, operators};
@@ -23,7 +23,7 @@ use crate::kubernetes::disruption::{self, BudgetPod, BudgetStatus};
 use crate::kubernetes::eviction;
 use crate::kubernetes::health;
 use crate::kubernetes::pdb_analysis::{self, BestCase};
-use crate::kubernetes::scheduling;
+use crate::kubernetes::scheduling::{self, IncomingPod, UnplacedPod};
 use crate::kubernetes::workloads::{WorkloadKey, replica_set};
 use crate::simulation::eviction::ids::{BudgetId, CandidateId};
 use crate::simulation::eviction::model::Budget;
@@ -480,14 +480,8 @@ fn blocking_budget_remedy(
     // Scaling up is only advised for an integer `minAvailable`, since a percentage grows with it.
     let has_integer_minimum = budget.spec.max_unavailable.is_none()
         && matches!(budget.spec.min_available, Some(IntOrPercent::Int(_)));
-    let cordoned = trace
-        .model
-        .placement
-        .initially_cordoned()
-        .iter()
-        .find(|node| !trace.model.nodes.contains(node))
-        .map(|node| trace.model.placement.node(node).name());
     let lacking = workloads_lacking_members(context, entry);
+    let cordoned = lacking.iter().find_map(|own| cordoned_node_for(context, own));
     // A cordon that keeps a member Pending has its own advice.
     let is_broken = |workload: &&WorkloadPods<'_>| {
         workload.has_stuck_member()
@@ -569,10 +563,38 @@ fn workloads_lacking_members<'a>(
 
 /// Advises the repair of the members that have used up a PDB's disruptions. A looser PDB would take
 /// a working one down, too.
+/// Returns another node whose cordon keeps a pod of the workload Pending.
+fn cordoned_node_for(context: &CheckContext<'_>, workload: &WorkloadPods<'_>) -> Option<String> {
+    let model = &context.trace.model;
+    let pod = UnplacedPod {
+        placement: &model.placement,
+        pod: IncomingPod::from_pod(workload.pods.iter().find(|pod| pod.node().is_none())?),
+        gone: &model.nodes.iter().copied().collect(),
+        peers: &workload.pods,
+    };
+    let mut closed = pod.closed_nodes().into_iter();
+    let node = closed
+        .find(|node| !health::needs_repair(node) && repair::can_return(context.snapshot, node))?;
+    Some(node.metadata.name.clone())
+}
+
 fn repair_members_remedy(context: &CheckContext<'_>, workload: &WorkloadPods<'_>) -> Remedy {
     let key = &workload.key;
     let unready = workload.pods.iter().filter(|pod| !health::is_serving(context.snapshot, pod));
-    let names: Vec<String> = unready.map(|pod| pod.metadata.name.clone()).collect();
+    let dead_node = |pod: &Pod| {
+        context.snapshot.nodes.find("", pod.node()?).filter(|node| health::is_down(node))
+    };
+    // A pod that is Terminating, or on a dead node, does not become Ready.
+    let (lost, stuck): (Vec<&Pod>, Vec<&Pod>) =
+        unready.copied().partition(|pod| pod.metadata.is_terminating() || dead_node(pod).is_some());
+    let names: Vec<String> = stuck.iter().map(|pod| pod.metadata.name.clone()).collect();
+    let dead = lost.into_iter().filter_map(dead_node).map(|node| (&node.metadata.name, node));
+    let dead: Vec<_> = dead.collect::<BTreeMap<_, _>>().into_values().collect();
+    if names.is_empty()
+        && let Some(remedy) = repair::return_of_nodes(context.snapshot, &dead, context.kubectl)
+    {
+        return remedy;
+    }
     let members =
         if names.is_empty() { format!("all pods of {}", key.name) } else { join_names(&names) };
     let show =

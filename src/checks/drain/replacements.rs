@@ -13,13 +13,13 @@ use crate::document::phrasing::describe_nodes;
 use crate::document::phrasing::{abbreviated_sentence_list, capitalize};
 use crate::document::script::Script;
 use crate::document::statement::Statement;
-use crate::fixes::{lasting, repair};
+use crate::fixes::{lasting, repair, unplaced};
 use crate::kubernetes::accelerators::is_accelerator;
 use crate::kubernetes::crash_loops;
 use crate::kubernetes::health;
-use crate::kubernetes::scheduling::{Constraint, NodeSet, Obstacle, Rejection};
-use crate::kubernetes::workloads::{Owner, WorkloadKey, stateful_set};
-use crate::simulation::eviction::ids::{ControllerId, WorkloadId};
+use crate::kubernetes::scheduling::{Constraint, NodeSet, Obstacle, Rejection, UnplacedPod};
+use crate::kubernetes::workloads::{self, Owner, WorkloadKey, stateful_set};
+use crate::simulation::eviction::ids::{ControllerId, ReplacementId, WorkloadId};
 use crate::simulation::eviction::model::{Controller, Workload};
 use crate::simulation::eviction::state::{
     ReplacementStage, RetryState, RunState, SimulatedPod, TerminationGrace,
@@ -370,6 +370,23 @@ fn why_may_stay_pending<'a>(trace: &Trace<'a>, end: &FinalState<'a>) -> String {
     }
 }
 
+/// Returns why another node does not take a Pending replacement, and the step that changes that.
+fn blame(
+    context: &CheckContext<'_>,
+    key: &WorkloadKey,
+    end: &RunState<'_>,
+    position: ReplacementId,
+) -> Option<(String, Remedy)> {
+    let model = &context.trace.model;
+    let pod = UnplacedPod {
+        placement: &end.placement,
+        pod: end.as_incoming(model, position)?,
+        gone: &model.nodes.iter().copied().collect(),
+        peers: &workloads::pods_of(context.snapshot, key),
+    };
+    unplaced::of_event(&pod, &key.name, context.kubectl)
+}
+
 pub(super) fn pending_issue(
     context: &CheckContext<'_>,
     index: WorkloadId,
@@ -444,7 +461,13 @@ pub(super) fn pending_issue(
     };
     // The cordon of the drained node is among the rejections, so rules may not be the obstacle.
     let obstacle = if obstacle == Obstacle::Rules { Obstacle::Room } else { obstacle };
-    let another_node = lasting::scheduling_step(context.fixes(), &entry.key, obstacle);
+    let blamed = first_pending
+        .filter(|_| !rejections.is_empty())
+        .and_then(|(end, position)| blame(context, &entry.key, end, position));
+    let (another_node, spare_node) = match &blamed {
+        Some((_, remedy)) => (remedy.text.clone(), remedy.spare_node.clone()),
+        None => (lasting::scheduling_step(context.fixes(), &entry.key, obstacle), None),
+    };
     let mut issue = WorkloadIssue {
         statement: None,
         code: if accelerator {
@@ -474,7 +497,11 @@ pub(super) fn pending_issue(
             )
             .collect(),
         remedy: if pinned {
-            volumes::volume_remedy(context, entry, uncordon_helps).into()
+            let remedy = volumes::volume_remedy(context, entry, uncordon_helps);
+            match blamed {
+                Some(_) => Remedy { spare_node, ..remedy.with_alternative(another_node) }.into(),
+                None => remedy.into(),
+            }
         } else if !uncordon_helps && is_rolling_out(context, index) {
             undo_rollout_remedy(context, &entry.key).into()
         } else if uncordon_helps {
@@ -483,7 +510,7 @@ pub(super) fn pending_issue(
             } else {
                 "after the work, or if the drain does not finish"
             };
-            Remedy::new(format!("uncordon {nodes} {when}"))
+            Remedy { spare_node, ..Remedy::new(format!("uncordon {nodes} {when}")) }
                 .with_command(context.kubectl.script(repair::uncordon(context.drained_nodes())))
                 .after_drain()
                 .with_alternative((!retried_periodically).then_some(another_node))
@@ -507,7 +534,7 @@ pub(super) fn pending_issue(
         Constraint::deciding(&rejections)
     };
     if let (Some(constraint), None) = (constraint, &issue.statement) {
-        let mut why = constraint.describe("no other node");
+        let mut why = blamed.map_or_else(|| constraint.describe("no other node"), |(why, _)| why);
         if frequency != Frequency::Always {
             why.insert_str(0, "depending on where the other evicted pods go, ");
         }

@@ -2,16 +2,15 @@
 //! with a command where it finds one.
 
 use crate::catalog::providers::{DELETE_BOTH, POD_DELETION_SETTING};
-use crate::cluster::objects::Node;
+use crate::cluster::objects::{Pod, PodSpec};
 use crate::document::finding::Remedy;
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
 use crate::document::risk;
 use crate::fixes::node_label;
-use crate::fixes::{FixContext, lasting, recommended, repair, spread};
+use crate::fixes::{FixContext, lasting, recommended, spread, unplaced};
 use crate::gpustack::models::{self, MODEL_KIND};
-use crate::kubernetes::health;
 use crate::kubernetes::node_lifecycle::lost_zone;
-use crate::kubernetes::scheduling::{self, Decision, IncomingPod};
+use crate::kubernetes::scheduling::{IncomingPod, UnplacedPod};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::health::{WorkloadPods, is_starting};
 
@@ -37,31 +36,20 @@ pub(super) fn wait_for_peers(context: &FailureContext<'_>, key: &WorkloadKey) ->
     has_peer.then(|| Remedy { is_wait: true, ..Remedy::new(step) })
 }
 
-/// Advises the repair of the other nodes that would take a replacement if they were healthy.
-fn repair_spare_nodes(context: &FailureContext<'_>, key: &WorkloadKey) -> Option<Remedy> {
-    let (snapshot, placement) = (context.snapshot, &context.model.placement);
-    let mut nodes: Vec<&Node> = snapshot.nodes.loaded().iter().collect();
-    nodes.retain(|node| {
-        health::needs_repair(node)
-            && !context.nodes.contains(&node.metadata.name)
-            && repair::can_return(snapshot, node)
-    });
-    if nodes.is_empty() {
-        return None;
-    }
-
-    let lost = lasting::pods_of(snapshot, key)
+/// Returns why another node does not take the replacement of a lost pod, and the step that changes that.
+pub(super) fn blame(context: &FailureContext<'_>, key: &WorkloadKey) -> Option<(String, Remedy)> {
+    let peers: Vec<&Pod> = lasting::pods_of(context.snapshot, key).collect();
+    let lost = (peers.iter())
         .find(|pod| context.nodes.iter().any(|node| pod.node() == Some(node.as_str())))?;
-    let mut spec = health::tolerating_closed_nodes(&lost.spec);
+    let mut spec = PodSpec::clone(&lost.spec);
     spec.node_name = None;
-    let replacement = IncomingPod { spec: &spec, ..IncomingPod::from_pod(lost) };
-    nodes.retain(|node| {
-        let id = placement.node_id(&node.metadata.name);
-        id.is_some_and(|id| {
-            scheduling::decide_on_node(placement, &replacement, id) == Decision::Fits
-        })
-    });
-    repair::return_of_nodes(snapshot, &nodes, context.kubectl)
+    let pod = UnplacedPod {
+        placement: &context.model.placement,
+        pod: IncomingPod { spec: &spec, ..IncomingPod::from_pod(lost) },
+        gone: &context.failure.nodes,
+        peers: &peers,
+    };
+    unplaced::of_event(&pod, &key.name, context.kubectl)
 }
 
 pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Remedy {
@@ -76,7 +64,7 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
             return wait;
         }
         Cause::Unschedulable | Cause::VolumePinned
-            if let Some(repair) = repair_spare_nodes(context, &super::severity::key_of(row)) =>
+            if let Some((_, repair)) = blame(context, &super::severity::key_of(row)) =>
         {
             return repair;
         }

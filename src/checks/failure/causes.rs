@@ -97,8 +97,15 @@ pub(super) fn explain_waiting<'a>(
         }
     }
     // A higher ordinal that waits for a lower one says nothing about the cause.
-    let first = causes.into_iter().min_by_key(|(cause, _)| *cause == Cause::Terminating);
-    first.unwrap_or_else(|| explain(Cause::NotRunning, "its replacement does not become Ready"))
+    match causes.into_iter().min_by_key(|(cause, _)| *cause == Cause::Terminating) {
+        Some((cause @ (Cause::Unschedulable | Cause::VolumePinned), _))
+            if let Some((why, _)) = super::advice::blame(context, &model.workloads[id].key) =>
+        {
+            (cause, why)
+        }
+        Some(first) => first,
+        None => explain(Cause::NotRunning, "its replacement does not become Ready"),
+    }
 }
 
 fn explain_undeleted_pod<'a>(

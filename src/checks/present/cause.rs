@@ -206,6 +206,30 @@ impl RootCause {
             {
                 return Self::crashing_node(facts, &pod.node_name);
             }
+            PodFault::Crash { container }
+                if let Some((probe, limit)) =
+                    crash_loops::killing_probe(facts.snapshot, pod, container) =>
+            {
+                (
+                    Fault::Crash,
+                    format!(
+                        "is probably restarted by its {probe} probe, which allows {limit} s for a start"
+                    ),
+                    format!(
+                        "give container {container} of {name} a startup probe that allows its whole start"
+                    ),
+                )
+            }
+            PodFault::Image { container }
+                if let Some((registry, error)) = health::failing_registry(pod, container) =>
+            {
+                let step = format!("repair {registry}, or the way from the nodes to it");
+                let predicate = format!("cannot pull from {registry} ({error})");
+                let remedy = describe_pod(facts, step, pod);
+                let cause = Self::in_workload(state, Fault::Image, predicate, remedy);
+                let object = object_ref("Registry", "", registry);
+                return Self { object, is_in_template: false, ..cause };
+            }
             PodFault::Crash { container } => {
                 let exit = crash_loops::find(facts.snapshot, pod)
                     .and_then(crash_loops::describe_last_exit);

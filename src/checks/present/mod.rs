@@ -13,6 +13,7 @@ pub(super) mod budgets;
 mod cause;
 pub(super) mod clocks;
 pub(crate) mod controllers;
+pub(crate) mod devices;
 mod diagnosis;
 pub(super) mod leases;
 mod missing;

@@ -1,24 +1,22 @@
-//! Names what keeps a pod Pending: a node that is out of service, or the constraint that decides.
-//!
-//! The scheduler's own message counts the nodes for each filter, and names neither the taint nor the
-//! zone. So the filters run again here, and the message is quoted only if they find no reason.
-
-use std::collections::BTreeSet;
+//! Names what keeps a pod Pending now. The scheduler's message is quoted only if
+//! [`UnplacedPod`] finds no reason.
 
 use crate::cluster::objects::{
-    Node, PersistentVolume, PersistentVolumeClaim, Pod, ResourceList, SelectorRequirement,
+    Node, PersistentVolume, PersistentVolumeClaim, Pod, SelectorRequirement,
 };
 use crate::document::origin::Fault;
-use crate::document::phrasing::abbreviated_sentence_list;
-use crate::fixes::{lasting, recommended};
-use crate::kubernetes::accelerators::{self, is_accelerator};
+use crate::document::unplaced;
+use crate::fixes::strategy::{self, Patch};
+use crate::fixes::{Cost, lasting, recommended};
+use crate::kubernetes::accelerators;
 use crate::kubernetes::health::Activity;
 use crate::kubernetes::patience;
 use crate::kubernetes::scheduling::{
-    self, Constraint, Decision, IncomingPod, NodeConstraints, Obstacle, Rejection,
+    self, Constraint, Decision, Diagnosis, IncomingPod, NodeConstraints, NodeSet, Obstacle,
+    Unplaced, UnplacedPod, offers_accelerators,
 };
-use crate::kubernetes::{autoscaling, control_plane, health, host_ports, selectors};
-use crate::simulation::rollout::daemon_set;
+use crate::kubernetes::{autoscaling, health, host_ports, surge, workloads};
+use crate::simulation::rollout::{Workload, daemon_set};
 use crate::text::quoted::Quoted;
 
 use super::cause::{RootCause, describe_pod};
@@ -26,9 +24,6 @@ use super::diagnosis::WorkloadState;
 
 /// The annotation of a claim for which the scheduler has chosen a node.
 const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
-
-/// The number of taints that a cause names.
-const MAX_NAMED: usize = 2;
 
 /// A clause that follows "because", and the step that ends it.
 struct Reason {
@@ -53,7 +48,14 @@ pub(super) fn cause(state: &WorkloadState<'_, '_>, pod: &Pod, is_overdue: bool) 
         return RootCause::starting(state, Some(pod));
     }
 
-    if let Some(cause) = cause_in_closed_nodes(state, pod) {
+    let no_nodes = NodeSet::default();
+    let unplaced = UnplacedPod {
+        placement: state.facts.placement(),
+        pod: IncomingPod::from_pod(pod),
+        gone: &no_nodes,
+        peers: &state.pods,
+    };
+    if let Some(cause) = cause_in_closed_nodes(state, &unplaced, pod) {
         let may_get_node = autoscaling::detect_karpenter(state.snapshot).is_some()
             || autoscaling::detect_cluster_autoscaler(state.snapshot).is_some();
         return RootCause { is_stuck: cause.is_stuck && (is_overdue || !may_get_node), ..cause };
@@ -75,13 +77,53 @@ pub(super) fn cause(state: &WorkloadState<'_, '_>, pod: &Pod, is_overdue: bool) 
         return RootCause { is_stuck: is_overdue, ..cause };
     }
 
-    let explanation = PendingPod { state, pod }.explain();
+    let explanation = PendingPod { state, pod, unplaced: &unplaced }.explain();
+    if let Explanation::InTemplate(reason) = &explanation
+        && let Some(cause) = cause_in_old_pods(state, pod, reason)
+    {
+        return RootCause { is_stuck: is_overdue, ..cause };
+    }
     let is_in_template = matches!(explanation, Explanation::InTemplate(_));
     let (Explanation::InTemplate(reason) | Explanation::Outside(reason)) = explanation;
     let predicate = format!("has a Pending pod, because {}", reason.why);
     let remedy = describe_pod(state.facts, reason.step, pod);
     let cause = RootCause::in_workload(state, Fault::Unschedulable, predicate, remedy);
     RootCause { is_stuck: is_overdue, is_in_template, ..cause }
+}
+
+/// Explains the extra pod of a rollout that would fit without the old pods. A change of its template
+/// would not help, because the old pods keep their rules and their room.
+fn cause_in_old_pods(
+    state: &WorkloadState<'_, '_>,
+    pod: &Pod,
+    reason: &Reason,
+) -> Option<RootCause> {
+    let deployment = state.deployment().filter(|_| state.is_complete())?;
+    surge::fenceposts(deployment).filter(|(_, unavailable)| *unavailable == 0)?;
+    let (mut placement, incoming) = (state.facts.placement().clone(), IncomingPod::from_pod(pod));
+    if scheduling::fits_anywhere(&placement, &incoming, true) {
+        return None;
+    }
+    for old in state.pods.iter().filter(|old| !workloads::same_template(old, pod)) {
+        if let Some(node) = old.node().and_then(|name| placement.node_id(name)) {
+            placement.remove(node, &old.metadata.namespace, &old.metadata.name);
+        }
+    }
+    if !scheduling::fits_anywhere(&placement, &incoming, false) {
+        return None;
+    }
+
+    let workload = Workload::Deployment(deployment.clone());
+    let mut fix = strategy::change(state.facts.fixes(), &workload, Patch::StopFirst(1)).ok()?;
+    if state.desired == 1 {
+        let cost = format!(
+            "{} is then down in each rollout. To avoid that, {}",
+            state.key.name, reason.step
+        );
+        fix.costs.push(Cost::Trade(cost));
+    }
+    let predicate = format!("has a Pending pod, because {} while the old pods run", reason.why);
+    Some(RootCause::in_workload(state, Fault::Unschedulable, predicate, fix))
 }
 
 /// Returns a new node that suits a pod with an accelerator, and whose daemons for those still start.
@@ -93,18 +135,26 @@ fn node_without_driver<'a>(state: &WorkloadState<'_, 'a>, pod: &Pod) -> Option<&
     let mut daemons = snapshot.pods.cached_unready_pods(|pod: &Pod| pod.node().is_some());
     daemons.find_map(|daemon| {
         let node = snapshot.nodes.find("", daemon.node()?)?;
-        let mut offered = node.status.allocatable.iter();
         let is_coming = patience::awaits_driver(snapshot, daemon)
             && health::activity(snapshot, daemon) == Activity::Starts
-            && !offered.any(|(name, count)| is_accelerator(name) && count.0 != "0")
+            && !offers_accelerators(node)
             && scheduling::could_ever_run(snapshot, node, &constraints) == Decision::Fits;
         is_coming.then_some(node)
     })
 }
 
-fn cause_in_closed_nodes(state: &WorkloadState<'_, '_>, pod: &Pod) -> Option<RootCause> {
+fn cause_in_closed_nodes(
+    state: &WorkloadState<'_, '_>,
+    unplaced: &UnplacedPod<'_, '_>,
+    pod: &Pod,
+) -> Option<RootCause> {
+    let closed = unplaced.closed_nodes();
+    // The pod's condition is outdated, or the scheduler has a reason that is not modeled.
+    if closed.is_empty() || scheduling::fits_anywhere(unplaced.placement, &unplaced.pod, false) {
+        return None;
+    }
     let (down, mut cordoned): (Vec<&Node>, Vec<&Node>) =
-        closed_nodes_with_room(state, pod).into_iter().partition(|node| health::is_down(node));
+        closed.into_iter().partition(|node| health::is_down(node));
     if let Some(node) = down.iter().find(|node| health::is_joining(state.snapshot, node)) {
         let name = &node.metadata.name;
         let predicate = format!("has a Pending pod, because {name} is still joining");
@@ -129,36 +179,6 @@ fn cause_in_closed_nodes(state: &WorkloadState<'_, '_>, pod: &Pod) -> Option<Roo
     }
 }
 
-/// Returns the nodes that would accept the pod if they were not cordoned, NotReady or under pressure.
-fn closed_nodes_with_room<'a>(state: &WorkloadState<'_, 'a>, pod: &Pod) -> Vec<&'a Node> {
-    let spec = health::tolerating_closed_nodes(&pod.spec);
-    let tolerant = IncomingPod { spec: &spec, ..IncomingPod::from_pod(pod) };
-
-    let (mut closed, open): (Vec<&Node>, Vec<&Node>) =
-        state.snapshot.nodes.loaded().iter().partition(|node| is_closed(node));
-    closed.retain(|node| {
-        decide(state, &tolerant, node)
-            .is_some_and(|decision| !matches!(decision, Decision::Refused(_)))
-    });
-    // The pod's condition is outdated, or the scheduler has a reason that is not modeled.
-    let incoming = IncomingPod::from_pod(pod);
-    if !closed.is_empty()
-        && open.iter().any(|node| decide(state, &incoming, node) == Some(Decision::Fits))
-    {
-        closed.clear();
-    }
-    closed
-}
-
-fn decide(state: &WorkloadState<'_, '_>, pod: &IncomingPod<'_>, node: &Node) -> Option<Decision> {
-    let placement = state.facts.placement();
-    Some(scheduling::decide_on_node(placement, pod, placement.node_id(&node.metadata.name)?))
-}
-
-fn is_closed(node: &Node) -> bool {
-    node.spec.unschedulable || health::needs_repair(node)
-}
-
 fn requirements_of(volume: &PersistentVolume) -> impl Iterator<Item = &SelectorRequirement> {
     let terms = volume.spec.node_affinity.required.iter().flat_map(|all| &all.node_selector_terms);
     terms.flat_map(|term| &term.match_expressions)
@@ -171,9 +191,10 @@ fn zone_of(volume: &PersistentVolume) -> Option<&String> {
 struct PendingPod<'s, 'f, 'a> {
     state: &'s WorkloadState<'f, 'a>,
     pod: &'s Pod,
+    unplaced: &'s UnplacedPod<'s, 'a>,
 }
 
-impl<'a> PendingPod<'_, '_, 'a> {
+impl PendingPod<'_, '_, '_> {
     fn name(&self) -> &str {
         &self.state.key.name
     }
@@ -183,36 +204,41 @@ impl<'a> PendingPod<'_, '_, 'a> {
         known.unwrap_or_else(|| Explanation::InTemplate(self.quoted()))
     }
 
-    /// Narrows the nodes to those that the pod and its volumes ask for. A node reports only the first
-    /// filter that fails, so the other nodes would hide the reason of these.
     fn deciding_constraint(&self) -> Option<Explanation> {
-        let all = self.state.snapshot.nodes.all().ok()?;
-        let mut nodes: Vec<&Node> =
-            all.iter().filter(|node| selectors::selects_node(&self.pod.spec, node)).collect();
-        if nodes.is_empty() {
-            return Some(Explanation::InTemplate(self.missing_labels()));
-        }
-        for (claim, volume) in self.bound_volumes() {
-            let Some(required) = &volume.spec.node_affinity.required else { continue };
-            nodes
-                .retain(|node| selectors::matches_node_labels(required, "", &node.metadata.labels));
-            if nodes.is_empty() {
-                return Some(Explanation::Outside(self.unreachable_volume(claim, volume)));
+        let (diagnosis, avoids_peers) = self.unplaced.diagnose()?;
+        let (mut reason, is_tainted) = match diagnosis {
+            Diagnosis::Volume(claim, volume) => {
+                return Some(Explanation::Outside(self.unreachable_volume(&claim, volume)));
+            }
+            Diagnosis::Object(blamed) => {
+                let step = unplaced::remedy(&blamed, self.name()).text;
+                let reason = Reason { why: unplaced::why(&blamed), step };
+                if matches!(blamed, Unplaced::LostDevices(_)) {
+                    return Some(Explanation::Outside(reason));
+                }
+                (reason, matches!(blamed, Unplaced::Taints { .. }))
+            }
+            Diagnosis::Rule { constraint: Constraint::Volume, .. }
+                if let Some(explanation) = self.unusable_claim() =>
+            {
+                return Some(explanation);
+            }
+            Diagnosis::Rule { constraint, obstacle, nodes } => {
+                (self.rule(&constraint, obstacle, &nodes), constraint == Constraint::Taints)
+            }
+        };
+        if avoids_peers {
+            reason.why.push_str(", and its replicas may not share a node");
+            if is_tainted {
+                reason.step.insert_str(0, "add a node, or ");
             }
         }
+        Some(Explanation::InTemplate(reason))
+    }
 
-        let selected = nodes.len();
-        self.drop_nodes_of_peers(&mut nodes);
-        let rejections = self.rejections(&nodes)?;
-        let constraint = Constraint::deciding(&rejections)?;
-        let outside = match &constraint {
-            Constraint::Volume => self.unusable_claim(),
-            Constraint::Resources(_) => self.lost_devices(&nodes).map(Explanation::Outside),
-            _ => None,
-        };
-        let specific = || match &constraint {
-            Constraint::Taints => self.taints(&nodes),
-            Constraint::HostPort => self.taken_port(&nodes),
+    fn rule(&self, constraint: &Constraint, obstacle: Obstacle, nodes: &[&Node]) -> Reason {
+        let specific = match constraint {
+            Constraint::HostPort => self.taken_port(nodes),
             Constraint::Resources(names) => {
                 self.full_node_of_daemon(names).or_else(|| self.full_zone_of_disk(names))
             }
@@ -222,87 +248,9 @@ impl<'a> PendingPod<'_, '_, 'a> {
             }),
             _ => None,
         };
-        let general = || {
-            let (context, obstacle) = (self.state.facts.fixes(), Obstacle::of(&rejections));
-            let step = lasting::scheduling_step(context, &self.state.key, obstacle);
-            Reason { why: constraint.describe("no node"), step }
-        };
-        if outside.is_some() {
-            return outside;
-        }
-
-        let mut reason = specific().unwrap_or_else(general);
-        if nodes.len() < selected {
-            reason.why.push_str(", and its replicas may not share a node");
-            if constraint == Constraint::Taints {
-                reason.step.insert_str(0, "add a node, or ");
-            }
-        }
-        Some(Explanation::InTemplate(reason))
-    }
-
-    /// A pod that avoids its peers was never meant for their nodes, so the other nodes decide.
-    fn drop_nodes_of_peers(&self, nodes: &mut Vec<&Node>) {
-        let is_taken_by_peer = |node: &&Node| {
-            let has_peer =
-                self.state.pods.iter().any(|peer| peer.node() == Some(&node.metadata.name));
-            let constraint = || Constraint::deciding(&self.rejections(&[node])?);
-            has_peer
-                && matches!(
-                    constraint(),
-                    Some(Constraint::AntiAffinity | Constraint::Spread | Constraint::HostPort)
-                )
-        };
-        let others: Vec<&Node> =
-            nodes.iter().copied().filter(|node| !is_taken_by_peer(node)).collect();
-        // The nodes of the control plane are not meant for it either.
-        if others.iter().any(|node| {
-            !control_plane::looks_like_control_plane(self.state.snapshot, &node.metadata.name)
-        }) {
-            *nodes = others;
-        }
-    }
-
-    /// Returns `None` unless each of the nodes certainly rejects the pod.
-    fn rejections(&self, nodes: &[&Node]) -> Option<Vec<Rejection>> {
-        let placement = self.state.facts.placement();
-        let mut rejections = Vec::new();
-        for (decision, ids) in scheduling::decide_all(placement, &IncomingPod::from_pod(self.pod)) {
-            let mut own = nodes.iter().filter_map(|node| placement.node_id(&node.metadata.name));
-            if own.any(|id| ids.contains(id)) {
-                let Decision::Refused(rejection) = decision else { return None };
-                rejections.push(rejection);
-            }
-        }
-        Some(rejections)
-    }
-
-    fn missing_labels(&self) -> Reason {
-        let nodes = self.state.snapshot.nodes.loaded();
-        let required: Vec<_> = selectors::required_node_labels(&self.pod.spec).collect();
-        let is_absent = |(key, values): &&(&str, Vec<&str>)| {
-            let mut found = nodes.iter().filter_map(|node| node.metadata.labels.get_str(key));
-            !found.any(|value| values.is_empty() || values.contains(&value))
-        };
-        let (why, step) = match required.iter().find(is_absent) {
-            Some((key, values)) => {
-                let label = match values.as_slice() {
-                    [] => (*key).to_owned(),
-                    values => format!("{key}={}", values.join(" or ")),
-                };
-                (format!("no node has the label {label}"), "give a node that label")
-            }
-            None => (Constraint::NodeAffinity.describe("no node"), "add a node that it selects"),
-        };
-        let step = format!("{step}, or correct the node selector or affinity of {}", self.name());
-        Reason { why, step }
-    }
-
-    fn bound_volumes(&self) -> impl Iterator<Item = (&str, &'a PersistentVolume)> {
-        let snapshot = self.state.snapshot;
-        self.pod.spec.claim_names().filter_map(move |name| {
-            let claim = snapshot.claims.find(&self.pod.metadata.namespace, name)?;
-            Some((name, snapshot.volumes.find("", &claim.spec.volume_name)?))
+        specific.unwrap_or_else(|| Reason {
+            why: constraint.describe("no node"),
+            step: lasting::scheduling_step(self.state.facts.fixes(), &self.state.key, obstacle),
         })
     }
 
@@ -381,37 +329,6 @@ impl<'a> PendingPod<'_, '_, 'a> {
         Some(Reason { why: format!("claim {name} is not bound"), step })
     }
 
-    fn taints(&self, nodes: &[&Node]) -> Option<Reason> {
-        let placement = self.state.facts.placement();
-        let constraints = NodeConstraints::from_spec(&self.pod.spec);
-        let mut keys: BTreeSet<String> = nodes
-            .iter()
-            .filter_map(|node| scheduling::blocking_taint(self.state.snapshot, node, &constraints))
-            .map(|taint| taint.key)
-            .collect();
-        let is_permanent = !keys.is_empty();
-        if !is_permanent {
-            let taints = nodes.iter().flat_map(|node| node.spec.taints.iter());
-            let untolerated = taints.filter(|taint| {
-                taint.effect != "PreferNoSchedule"
-                    && placement
-                        .first_matching_toleration(&self.pod.spec.tolerations, taint)
-                        .is_none()
-            });
-            keys.extend(untolerated.map(|taint| taint.key.clone()));
-        }
-
-        let keys: Vec<String> = keys.into_iter().collect();
-        keys.first()?;
-        let keys = abbreviated_sentence_list(&keys, MAX_NAMED);
-        let step = if is_permanent {
-            format!("let {} tolerate that taint, or remove it from a node", self.name())
-        } else {
-            "find out why its nodes still have that taint, which is temporary".to_owned()
-        };
-        Some(Reason { why: format!("it does not tolerate the taint {keys}"), step })
-    }
-
     fn taken_port(&self, nodes: &[&Node]) -> Option<Reason> {
         let wanted = host_ports::bound_ports(&self.pod.spec);
         let pods = &self.state.snapshot.pods;
@@ -442,32 +359,6 @@ impl<'a> PendingPod<'_, '_, 'a> {
         Some(Reason { why, step })
     }
 
-    /// Finds a node whose device plugin has stopped offering an accelerator that the pod needs.
-    fn lost_devices(&self, nodes: &[&Node]) -> Option<Reason> {
-        let requests = scheduling::requests(&self.pod.spec);
-        let mut devices =
-            requests.iter().filter(|(name, count)| *count > 0 && is_accelerator(name));
-        devices.find_map(|(device, _)| {
-            nodes.iter().find_map(|node| {
-                let count = |list: &ResourceList| {
-                    list.get(device.as_str()).and_then(|count| count.0.parse::<i64>().ok())
-                };
-                let offered = count(&node.status.allocatable)?;
-                let installed = count(&node.status.capacity).unwrap_or(0);
-                let name = &node.metadata.name;
-                // The kubelet sets both counts to 0 a few minutes after the plugin has stopped.
-                let why = match (offered, installed) {
-                    (0, 0) => format!("{name} offers no {device} any more"),
-                    _ if offered < installed => {
-                        format!("{name} offers {offered} of its {installed} {device}")
-                    }
-                    _ => return None,
-                };
-                Some(Reason { why, step: format!("restart or repair the device plugin on {name}") })
-            })
-        })
-    }
-
     /// More nodes do not help a DaemonSet.
     fn full_node_of_daemon(&self, resources: &str) -> Option<Reason> {
         self.state.daemon_set()?;
@@ -482,7 +373,7 @@ impl<'a> PendingPod<'_, '_, 'a> {
 
     /// Only a node in the zone of its disk helps.
     fn full_zone_of_disk(&self, resources: &str) -> Option<Reason> {
-        let zone = self.bound_volumes().find_map(|(_, volume)| zone_of(volume))?;
+        let zone = self.unplaced.bound_volumes().find_map(|(_, volume)| zone_of(volume))?;
         Some(Reason {
             why: format!("its disk is in {zone}, where no node has enough free {resources}"),
             step: format!("free or add a node with enough {resources} in {zone}"),

@@ -2,24 +2,25 @@
 //! `rollout-breaks-spread` and `rollout-shares-volume`.
 
 use crate::catalog::operators;
-use crate::checks::{grade_by_frequency, join_names, new_finding, workload_ref};
+use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref, workload_ref};
 use crate::cluster::change_lookups::{Rejection, RejectionCause};
 use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
-use crate::document::finding::{Advice, Certainty, Finding, Remedy, Severity};
+use crate::document::finding::{Advice, Certainty, Finding, ObjectRef, Remedy, Severity};
 use crate::document::harm::HarmClass;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::risk::Cause;
+use crate::document::unplaced;
 use crate::fixes::lasting::{scheduling_step, shared_port_step};
 use crate::fixes::strategy::{self, Patch};
 use crate::fixes::{Blocker, Cost, Fix, FixContext, lasting, recommended, repair};
 use crate::gpustack::values::Field;
 use crate::gpustack::{install, values};
-use crate::kubernetes::health;
 use crate::kubernetes::new_pod::Stage;
 use crate::kubernetes::scheduling::{BrokenSpread, Constraint, Obstacle};
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::{admission, health};
 use crate::simulation::frequency::Frequency;
 use crate::simulation::quota_needs::{self, Demand};
 use crate::simulation::rollout::{Predicted, Rollout, Stall, Strategy, Workload};
@@ -128,6 +129,10 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
         let claim = snapshot.claims.find(&workload.metadata().namespace, name);
         claim.is_some_and(|it| it.metadata.is_terminating())
     };
+    let is_missing = |service: &ObjectRef| {
+        let namespace = service.namespace.as_deref().unwrap_or_default();
+        matches!(snapshot.services.get(namespace, &service.name), Ok(None))
+    };
     match stall {
         Stall::NoNode { .. } if let Some(claim) = claims.find(is_deleted) => format!(
             "save the data of claim {claim} or retain its volume, because only its pod keeps it. Then create it again"
@@ -164,6 +169,9 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
             format!("raise {resource} in quota {quota}, or lower revisionHistoryLimit to delete old revisions")
         }
         Stall::Refused(_) => "change the pod template, or what rejects it".to_owned(),
+        Stall::Webhook(name, _) if awaited_service(snapshot, stall).is_some_and(|it| is_missing(&it)) => {
+            format!("restore the Service of webhook {name}, or delete the webhook if it was uninstalled")
+        }
         Stall::Webhook(name, Stage::Workload | Stage::Revision) => { format!("bring up the pods that serve webhook {name}, or exempt this namespace from it") }
 Stall::Webhook(name, _) => {
             format!("bring up the pods that serve webhook {name}, or exempt these pods from it")
@@ -194,6 +202,15 @@ Stall::Webhook(name, _) => {
         Stall::Paused => "resume it".to_owned(),
         Stall::Deleted => "let its deletion finish, and then create it again".to_owned(),
     }
+}
+
+/// Returns the Service of the webhook that a rollout waits for.
+pub(crate) fn awaited_service(snapshot: &Snapshot, stall: &Stall) -> Option<Box<ObjectRef>> {
+    let Stall::Webhook(name, _) = stall else { return None };
+    let (all, _) = admission::all_webhooks(snapshot);
+    let configured = all.iter().find(|configured| configured.webhook.name == *name)?;
+    let service = configured.webhook.client_config.service.as_ref()?;
+    Some(Box::new(object_ref("Service", &service.namespace, &service.name)))
 }
 
 /// Reports a certain crash loop in a rollout that may finish nevertheless. `stall` has the remedy.
@@ -404,6 +421,7 @@ impl Assessment<'_> {
         }
         let manual =
             if stall.awaits_repair() { Remedy::repair(manual) } else { Remedy::new(manual) };
+        let manual = Remedy { broken_service: awaited_service(self.snapshot, stall), ..manual };
         Some(finding.with_remedy(advice.unwrap_or_else(|| manual.into())))
     }
 
@@ -564,8 +582,14 @@ pub(crate) fn advice_for_cause(
             }
             lasting::for_host_port(context, &key).map(Advice::from)
         }
-        Stall::NoNode { obstacle: Obstacle::Taints, waits_for, .. } if waits_for.is_empty() => {
-            recommended::fix(context, &key, Field::Tolerations).map(Advice::from)
+        Stall::NoNode { obstacle: Obstacle::Taints, waits_for, .. }
+            if waits_for.is_empty()
+                && let Some(fix) = recommended::fix(context, &key, Field::Tolerations) =>
+        {
+            Some(fix.into())
+        }
+        Stall::NoNode { blamed: Some(blamed), waits_for, .. } if waits_for.is_empty() => {
+            Some(unplaced::remedy(blamed, &key.name).into())
         }
         Stall::NoNode { waits_for, .. } => {
             let nodes = waits_for.iter().filter_map(|name| snapshot.nodes.find("", name));

@@ -73,7 +73,9 @@ pub(crate) use change::{
 };
 pub(crate) use coverage::oversize_gap;
 pub(crate) use coverage::rollout_coverage;
-pub(crate) use findings::{advice_for_cause, describe_spread_violation, manual_remedy};
+pub(crate) use findings::{
+    advice_for_cause, awaited_service, describe_spread_violation, manual_remedy,
+};
 use search::PatchedRollout;
 pub(crate) use side_effects::VERSION_LABELS;
 

@@ -49,6 +49,7 @@ pub(crate) const CHECKS: &[(&[Topic], StandingCheck)] = &[
     (&[Present, Placement], present::backends::check),
     (&[Present, Placement], present::nodes::check),
     (&[Present, Placement], present::nodes::check_conditions),
+    (&[Present, Placement], present::devices::check),
     (&[Present, Placement], present::workloads::check),
     (&[Present, Placement], present::workloads::check_daemon_sets),
     (&[Present, Placement], present::workloads::check_single_pods),

@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 
 use crate::checks::acceptance::WORKER_ROLLOUT_STEP;
 use crate::checks::rollout::search::{self, PatchedRollout};
-use crate::checks::rollout::{advice_for_cause, describe_spread_violation, manual_remedy};
+use crate::checks::rollout::{
+    advice_for_cause, awaited_service, describe_spread_violation, manual_remedy,
+};
 use crate::checks::standing::spread::allows_one_replica_per_node;
 use crate::checks::{new_finding, object_ref, saturating_i64};
 use crate::cluster::objects::{DaemonSet, Deployment, Pod, WorkloadKind};
@@ -270,7 +272,8 @@ fn stall_remedy(facts: &ClusterFacts<'_>, next: &NextRollout) -> Advice {
     let manual = next.stall.as_ref().map(|it| manual_remedy(facts.snapshot, workload, it));
     let manual = manual.unwrap_or_default();
     let Some(PatchedRollout { patch, result }) = &next.fix else {
-        return Remedy::new(manual).into();
+        let broken_service = next.stall.as_ref().and_then(|it| awaited_service(facts.snapshot, it));
+        return Remedy { broken_service, ..Remedy::new(manual) }.into();
     };
     let cost = match result.goes_down {
         Frequency::Never => Cost::Result(format!("if it should stay as it is, {manual}")),
@@ -305,6 +308,7 @@ pub(crate) fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                         .filter(|own| allows_one_replica_per_node(own))
                         .map(|_| Constraint::AntiAffinity),
                     waits_for: Vec::new(),
+                    blamed: None,
                 };
                 let remedy = patch_remedy(facts, &next.rollout.workload, Patch::StopFirst(1), None);
                 stall_finding(Code::RolloutStalls, key, next, &stall)

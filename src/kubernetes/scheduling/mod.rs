@@ -19,6 +19,7 @@
 
 mod constraint;
 mod declared_features;
+mod diagnosis;
 mod dynamic_resources;
 mod gates;
 mod incremental;
@@ -67,6 +68,7 @@ use self::taint_toleration::Tolerance;
 use self::topology_spread::TopologySpread;
 use self::volumes::PodVolumes;
 pub(crate) use constraint::Constraint;
+pub(crate) use diagnosis::{Diagnosis, LostDevices, Unplaced, UnplacedPod, offers_accelerators};
 
 pub use self::gates::{has_batch_scheduler, is_gang_scheduled, is_gated, other_scheduler};
 pub use self::inter_pod_affinity::{has_required_affinity, satisfies_affinity_of};

@@ -20,7 +20,7 @@ use crate::kubernetes::versions::EMPTY_SPREAD_COUNTS;
 /// A plugin's maximum score (`k8s.io/kube-scheduler/framework/interface.go`, MaxNodeScore).
 const MAX_NODE_SCORE: i64 = 100;
 
-const HOSTNAME: &str = "kubernetes.io/hostname";
+pub(super) const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// Topology key and `maxSkew` of the default constraints for pods that have none
 /// (`podtopologyspread/plugin.go`, systemDefaultConstraints).

@@ -22,7 +22,7 @@ pub(crate) mod text;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::document::audit::{EventKind, Problem};
+use crate::document::audit::Problem;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef, Severity};
 use crate::document::harm::HarmClass;
@@ -46,11 +46,9 @@ pub(crate) struct Hazard {
 }
 
 impl Hazard {
-    /// Returns whether the check of a failure has found a broken node that could run the workload.
+    /// Returns whether a check has found another node that could run the workload after a repair.
     pub(crate) fn has_broken_spare_node(&self) -> bool {
-        self.problems.iter().any(|problem| {
-            problem.event == EventKind::NodeFailure && problem.finding.needs_repair_first()
-        })
+        self.problems.iter().any(|problem| problem.finding.remedy.spare_node.is_some())
     }
 
     pub(crate) fn lead(&self) -> &Problem {
@@ -253,6 +251,9 @@ enum Tier {
     DecidingGap,
 }
 
+/// The number of broken applications that are an incident, even if nothing depends on them.
+const WIDESPREAD: usize = 10;
+
 /// Sorts risks by tier, then by severity, then by harm.
 pub(crate) fn sort(risks: &mut Vec<Risk>) {
     let is_unsafe = risks.iter().any(|risk| risk.severity == Severity::Unsafe);
@@ -266,6 +267,7 @@ pub(crate) fn sort(risks: &mut Vec<Risk>) {
             Severity::Unknown => Tier::DecidingGap,
             _ if risk.problems.iter().any(|problem| problem.stops_asked_drain) => Tier::StopsDrain,
             _ if risk.is_present() && !are_isolated(&risk.problems) => Tier::BrokenNow,
+            _ if risk.is_present() && risk.workloads.len() >= WIDESPREAD => Tier::BrokenNow,
             _ if can_wait => Tier::AfterRepair,
             _ => Tier::Ordinary,
         };

@@ -5,12 +5,14 @@ use std::fmt;
 
 use crate::cluster::ids::NodeId;
 use crate::document::phrasing::abbreviated_list;
+use crate::document::unplaced;
 use crate::kubernetes::health;
 use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::new_pod::Stage;
 use crate::kubernetes::node_plugins::PluginOutage;
 use crate::kubernetes::scheduling::{
-    self, Constraint, Decision, IncomingPod, NodeSet, Obstacle, Placement, node_ports,
+    self, Constraint, Decision, IncomingPod, NodeSet, Obstacle, Placement, Unplaced, UnplacedPod,
+    node_ports,
 };
 use crate::kubernetes::webhook_failures::CallFailure;
 use crate::simulation::apply::admission::TerminationBlocker;
@@ -32,6 +34,8 @@ pub(crate) enum Stall {
         constraint: Option<Constraint>,
         /// The nodes that would take the pod if they were not cordoned or down.
         waits_for: Vec<String>,
+        /// Set if one object keeps the pod off a node that would take it.
+        blamed: Option<Box<Unplaced>>,
     },
     /// A new pod's host port is in use. It crash-loops if the scheduler cannot see that.
     HostPort {
@@ -116,6 +120,9 @@ impl fmt::Display for Stall {
                     "a new pod needs a node that is cordoned or unhealthy ({})",
                     abbreviated_list(waits_for, 2)
                 )
+            }
+            Self::NoNode { blamed: Some(blamed), .. } => {
+                write!(out, "a new pod finds no node, as {}", unplaced::why(blamed))
             }
             Self::NoNode { obstacle: Obstacle::Taints, .. } => {
                 write!(out, "every node has a taint that a new pod does not tolerate")
@@ -407,27 +414,24 @@ impl GroupRun<'_> {
                 }
                 None => scheduling::fits_anywhere(&without_old, &incoming, true),
             };
-        let waits_for = if pod.pinned.is_none() {
-            self.missing_nodes_for(&incoming, &without_old)
-        } else {
-            Vec::new()
+        let old = self.model.rollouts[rollout].plan.old.as_slice();
+        let unplaced = UnplacedPod {
+            placement: &self.placement,
+            pod: incoming,
+            gone: &NodeSet::default(),
+            peers: old,
         };
-        let (obstacle, constraint) = (Obstacle::of(&rejections), Constraint::deciding(&rejections));
-        Stall::NoNode { refusals, old_pods_block, obstacle, constraint, waits_for }
-    }
-
-    /// Returns the nodes that reject a pod only because they are cordoned or unhealthy. If there are
-    /// none, returns the unhealthy ones that also need the room of the old pods.
-    fn missing_nodes_for(&self, pod: &IncomingPod<'_>, without_old: &Placement<'_>) -> Vec<String> {
-        let spec = health::tolerating_closed_nodes(pod.spec);
-        let tolerant = IncomingPod { spec: &spec, ..*pod };
-
-        let mut nodes = fitting_nodes(&self.placement, &tolerant);
-        if nodes.is_empty() && !scheduling::fits_anywhere(without_old, pod, true) {
-            nodes = fitting_nodes(without_old, &tolerant);
-            nodes.retain(|node| health::needs_repair(self.placement.node(*node).node()));
+        let (mut waits_for, mut blamed) = (Vec::new(), None);
+        if pod.pinned.is_none() {
+            waits_for = missing_nodes_for(&unplaced, &without_old);
+            // With several replicas, stopping an old pod first is simpler than a new toleration.
+            let has_patch = old_pods_block && old.len() > 1;
+            blamed = (unplaced.blamed_object())
+                .filter(|blamed| !has_patch || matches!(blamed, Unplaced::LostDevices(_)))
+                .map(Box::new);
         }
-        nodes.into_iter().map(|node| self.placement.node(node).name().to_owned()).collect()
+        let (obstacle, constraint) = (Obstacle::of(&rejections), Constraint::deciding(&rejections));
+        Stall::NoNode { refusals, old_pods_block, obstacle, constraint, waits_for, blamed }
     }
 
     /// Returns the subset of `nodes` on which the pod cannot start. Checks only the nodes that may
@@ -535,9 +539,15 @@ impl GroupRun<'_> {
     }
 }
 
-fn fitting_nodes(placement: &Placement<'_>, pod: &IncomingPod<'_>) -> Vec<NodeId> {
-    let decisions = scheduling::decide_all(placement, pod);
-    decisions.get(&Decision::Fits).into_iter().flat_map(NodeSet::iter).collect()
+/// Returns the nodes that reject a pod only because they are cordoned or unhealthy. If there are
+/// none, returns the unhealthy ones that also need the room of the old pods.
+fn missing_nodes_for<'a>(pod: &UnplacedPod<'_, 'a>, without_old: &Placement<'a>) -> Vec<String> {
+    let mut nodes = pod.closed_nodes();
+    if nodes.is_empty() && !scheduling::fits_anywhere(without_old, &pod.pod, true) {
+        nodes = UnplacedPod { placement: without_old, ..*pod }.closed_nodes();
+        nodes.retain(|node| health::needs_repair(node));
+    }
+    nodes.into_iter().map(|node| node.metadata.name.clone()).collect()
 }
 
 #[cfg(test)]

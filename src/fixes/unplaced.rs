@@ -1,0 +1,47 @@
+//! Finds the repair that lets another node take the pod of a drained or failed node.
+
+use crate::cluster::objects::Node;
+use crate::document::finding::Remedy;
+use crate::document::kubectl::CommandBuilder;
+use crate::document::unplaced;
+use crate::kubernetes::health;
+use crate::kubernetes::scheduling::{Unplaced, UnplacedPod};
+
+use super::repair;
+
+/// Returns why a pod of the workload `name` has no node, as a clause, and the repair. Returns `None`
+/// if no object is to blame, such as if all nodes are full.
+pub(crate) fn of_event(
+    pod: &UnplacedPod<'_, '_>,
+    name: &str,
+    kubectl: &CommandBuilder,
+) -> Option<(String, Remedy)> {
+    let snapshot = pod.placement.snapshot();
+    let mut closed = pod.closed_nodes();
+    closed.retain(|node| repair::can_return(snapshot, node));
+    if let Some(remedy) = repair::return_of_nodes(snapshot, &closed, kubectl) {
+        let first = &closed[0].metadata.name;
+        let why = format!("it needs {first}, which {}", describe_closure(closed[0]));
+        return Some((why, Remedy { spare_node: Some(first.clone()), ..remedy }));
+    }
+
+    match pod.blamed_object()? {
+        // The pod ran without that label, and such a taint belongs to a node that comes or goes.
+        Unplaced::MissingLabel(_) | Unplaced::Taints { is_permanent: false, .. } => None,
+        // The taint may reserve the node for others.
+        blamed @ Unplaced::Taints { .. } => {
+            let mut remedy = unplaced::remedy(&blamed, name);
+            remedy.text.push_str(". Otherwise add a node");
+            Some((unplaced::why(&blamed), remedy))
+        }
+        blamed => Some((unplaced::why(&blamed), unplaced::remedy(&blamed, name))),
+    }
+}
+
+fn describe_closure(node: &Node) -> String {
+    match health::pressure(node) {
+        _ if health::is_down(node) => "is NotReady".to_owned(),
+        Some(condition) => format!("has {condition}"),
+        None => "is cordoned".to_owned(),
+    }
+}

@@ -1,0 +1,302 @@
+//! Finds why no node takes a pod. `audit`, drains, failures and rollouts all ask here.
+//!
+//! The scheduler's own message counts the nodes for each filter, and names neither the taint nor the
+//! node. So the filters run again, on the nodes that were meant for the pod.
+
+use std::collections::BTreeSet;
+
+use crate::cluster::ids::NodeId;
+use crate::cluster::objects::{Node, PersistentVolume, Pod, ResourceList, Toleration};
+use crate::kubernetes::accelerators::is_accelerator;
+use crate::kubernetes::{control_plane, health, selectors};
+
+use super::scores::HOSTNAME;
+use super::{
+    Constraint, Decision, IncomingPod, NodeConstraints, NodeSet, Obstacle, Placement, Rejection,
+    blocking_taint, decide_all, decide_on_node, requests,
+};
+
+/// A reason that names the object to change.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Unplaced {
+    /// No node has this label. `None` if each label exists, but no node has them all.
+    MissingLabel(Option<String>),
+    /// The pod asks for these nodes by name, and they are gone.
+    NamedNodes(Vec<String>),
+    LostDevices(LostDevices),
+    Taints {
+        keys: Vec<String>,
+        /// The nodes on which the pod would fit without them.
+        nodes: Vec<String>,
+        is_permanent: bool,
+    },
+}
+
+/// A node whose device plugin offers fewer accelerators than it did.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LostDevices {
+    pub node: String,
+    pub device: String,
+    pub offered: i64,
+    /// The kubelet sets this to 0, too, a few minutes after the plugin has stopped.
+    pub installed: i64,
+}
+
+pub(crate) enum Diagnosis<'a> {
+    Object(Unplaced),
+    /// No node that the pod selects can use the volume of this claim.
+    Volume(String, &'a PersistentVolume),
+    /// These nodes were meant for the pod, and no single object is to blame.
+    Rule {
+        constraint: Constraint,
+        obstacle: Obstacle,
+        nodes: Vec<&'a Node>,
+    },
+}
+
+/// A pod that has found no node.
+pub(crate) struct UnplacedPod<'q, 'a> {
+    pub placement: &'q Placement<'a>,
+    pub pod: IncomingPod<'q>,
+    /// The nodes that the event has drained or failed.
+    pub gone: &'q NodeSet,
+    /// The other pods of its workload.
+    pub peers: &'q [&'q Pod],
+}
+
+impl LostDevices {
+    pub(crate) fn on_node(node: &Node, device: &str) -> Option<Self> {
+        let count = |list: &ResourceList| list.get(device)?.0.parse::<i64>().ok();
+        let offered = count(&node.status.allocatable)?;
+        let installed = count(&node.status.capacity).unwrap_or(0);
+        // A node that is partitioned with MIG offers its devices under other names.
+        let is_lost = offered < installed || offered == 0 && !offers_accelerators(node);
+        is_lost.then(|| Self {
+            node: node.metadata.name.clone(),
+            device: device.to_owned(),
+            offered,
+            installed,
+        })
+    }
+}
+
+pub(crate) fn offers_accelerators(node: &Node) -> bool {
+    node.status.allocatable.iter().any(|(name, count)| is_accelerator(name) && count.0 != "0")
+}
+
+impl<'q> UnplacedPod<'q, '_> {
+    fn node(&self, id: NodeId) -> &'q Node {
+        self.placement.node(id).node()
+    }
+
+    fn remaining(&self) -> impl Iterator<Item = NodeId> {
+        self.placement.ids().filter(|id| !self.gone.contains(*id))
+    }
+
+    /// Returns the nodes that would accept it if they were not cordoned, NotReady or under pressure.
+    pub(crate) fn closed_nodes(&self) -> Vec<&'q Node> {
+        let is_closed = |id: &NodeId| {
+            let node = self.node(*id);
+            node.spec.unschedulable || health::needs_repair(node)
+        };
+        let mut closed: Vec<NodeId> = self.remaining().filter(is_closed).collect();
+        if !closed.is_empty() {
+            let spec = health::tolerating_closed_nodes(self.pod.spec);
+            let tolerant = IncomingPod { spec: &spec, ..self.pod };
+            closed.retain(|id| !self.is_refused(&tolerant, *id));
+        }
+        closed.into_iter().map(|id| self.node(id)).collect()
+    }
+
+    fn is_refused(&self, pod: &IncomingPod<'_>, node: NodeId) -> bool {
+        matches!(decide_on_node(self.placement, pod, node), Decision::Refused(_))
+    }
+
+    /// Returns the reason, if it lies in one object that the user can change.
+    pub(crate) fn blamed_object(&self) -> Option<Unplaced> {
+        match self.diagnose()? {
+            (Diagnosis::Object(unplaced), _) => Some(unplaced),
+            _ => None,
+        }
+    }
+
+    /// Also returns whether the nodes of its peers were left out. Returns `None` unless every node
+    /// that the pod selects certainly rejects it.
+    ///
+    /// A node reports only the first filter that fails. So each step drops the nodes that were never
+    /// meant for the pod, and that would hide the reason of the others.
+    pub(crate) fn diagnose(&self) -> Option<(Diagnosis<'q>, bool)> {
+        self.placement.check_nodes_read().ok()?;
+        let selects = |id: &NodeId| selectors::selects_node(self.pod.spec, self.node(*id));
+        let mut nodes: Vec<NodeId> = self.remaining().filter(selects).collect();
+        if nodes.is_empty() {
+            let gone: Vec<NodeId> = self.gone.iter().filter(selects).collect();
+            return Some((Diagnosis::Object(self.without_selected_node(&gone)?), false));
+        }
+        for (claim, volume) in self.bound_volumes() {
+            let Some(required) = &volume.spec.node_affinity.required else { continue };
+            nodes.retain(|id| {
+                let labels = &self.node(*id).metadata.labels;
+                selectors::matches_node_labels(required, "", labels)
+            });
+            if nodes.is_empty() {
+                return Some((Diagnosis::Volume(claim.to_owned(), volume), false));
+            }
+        }
+
+        let mut refusals = self.refusals(&nodes)?;
+        let devices = self.devices();
+        self.drop_nodes_without(&devices, &mut refusals);
+        let count = refusals.len();
+        self.drop_nodes_of_peers(&mut refusals);
+        let avoids_peers = refusals.len() < count;
+
+        let rejections: Vec<Rejection> = refusals.iter().map(|(_, why)| why.clone()).collect();
+        let constraint = Constraint::deciding(&rejections)?;
+        let blamed = match constraint {
+            Constraint::Taints => self.taints(&refusals),
+            // An idle accelerator behind a taint is nearer than a new one.
+            Constraint::Resources(_) if !devices.is_empty() => {
+                let is_permanent =
+                    |it: &Unplaced| matches!(it, Unplaced::Taints { is_permanent: true, .. });
+                self.lost_devices(&refusals).or_else(|| self.taints(&refusals).filter(is_permanent))
+            }
+            _ => None,
+        };
+        let diagnosis = blamed.map(Diagnosis::Object).unwrap_or_else(|| Diagnosis::Rule {
+            constraint,
+            obstacle: Obstacle::of(&rejections),
+            nodes: refusals.iter().map(|(id, _)| self.node(*id)).collect(),
+        });
+        Some((diagnosis, avoids_peers))
+    }
+
+    /// `gone` has the nodes of the event that the pod selects.
+    fn without_selected_node(&self, gone: &[NodeId]) -> Option<Unplaced> {
+        let mut required = selectors::required_node_labels(self.pod.spec);
+        if !gone.is_empty() {
+            // Any other selector accepts a new node.
+            required.find(|(key, values)| *key == HOSTNAME && !values.is_empty())?;
+            let names = gone.iter().map(|id| self.placement.node(*id).name().to_owned());
+            return Some(Unplaced::NamedNodes(names.collect()));
+        }
+        let is_absent = |(key, values): &(&str, Vec<&str>)| {
+            let nodes = self.placement.nodes();
+            let mut found = nodes.filter_map(|state| state.node().metadata.labels.get_str(key));
+            !found.any(|value| values.is_empty() || values.contains(&value))
+        };
+        let label = required.find(is_absent).map(|(key, values)| match values.as_slice() {
+            [] => key.to_owned(),
+            values => format!("{key}={}", values.join(" or ")),
+        });
+        Some(Unplaced::MissingLabel(label))
+    }
+
+    pub(crate) fn bound_volumes(&self) -> impl Iterator<Item = (&str, &'q PersistentVolume)> {
+        let snapshot = self.placement.snapshot();
+        self.pod.spec.claim_names().filter_map(move |name| {
+            let claim = snapshot.claims.find(self.pod.namespace, name)?;
+            Some((name, snapshot.volumes.find("", &claim.spec.volume_name)?))
+        })
+    }
+
+    fn refusals(&self, nodes: &[NodeId]) -> Option<Vec<(NodeId, Rejection)>> {
+        let mut refusals = Vec::new();
+        for (decision, decided) in decide_all(self.placement, &self.pod) {
+            for id in nodes.iter().filter(|id| decided.contains(**id)) {
+                let Decision::Refused(rejection) = &decision else { return None };
+                refusals.push((*id, rejection.clone()));
+            }
+        }
+        refusals.sort_by_key(|(id, _)| *id);
+        Some(refusals)
+    }
+
+    /// Returns the accelerators that the pod requests.
+    fn devices(&self) -> Vec<String> {
+        let all = requests(self.pod.spec).into_iter();
+        all.filter(|(name, count)| *count > 0 && is_accelerator(name))
+            .map(|(name, _)| name)
+            .collect()
+    }
+
+    /// A node that has lost its devices still lists their resource.
+    fn drop_nodes_without(&self, devices: &[String], refusals: &mut Vec<(NodeId, Rejection)>) {
+        let has_devices = |(id, _): &(NodeId, Rejection)| {
+            let offered = &self.node(*id).status.allocatable;
+            devices.iter().all(|device| offered.get(device.as_str()).is_some())
+        };
+        if refusals.iter().any(has_devices) {
+            refusals.retain(has_devices);
+        }
+    }
+
+    /// A pod that avoids its peers was never meant for their nodes, so the other nodes decide.
+    fn drop_nodes_of_peers(&self, refusals: &mut Vec<(NodeId, Rejection)>) {
+        let is_free = |(id, rejection): &(NodeId, Rejection)| {
+            let name = self.placement.node(*id).name();
+            let keeps_apart = matches!(
+                Constraint::deciding(std::slice::from_ref(rejection)),
+                Some(Constraint::AntiAffinity | Constraint::Spread | Constraint::HostPort)
+            );
+            !(keeps_apart && self.peers.iter().any(|peer| peer.node() == Some(name)))
+        };
+        if refusals.iter().any(|refusal| is_free(refusal) && !self.is_control_plane(refusal.0)) {
+            refusals.retain(is_free);
+        }
+    }
+
+    /// Such a node was not meant for the pod either.
+    fn is_control_plane(&self, id: NodeId) -> bool {
+        let name = self.placement.node(id).name();
+        control_plane::looks_like_control_plane(self.placement.snapshot(), name)
+    }
+
+    /// Finds a node that lacks nothing but a device that it once had.
+    fn lost_devices(&self, refusals: &[(NodeId, Rejection)]) -> Option<Unplaced> {
+        let lost = refusals.iter().find_map(|(id, rejection)| {
+            let [device] = rejection.insufficient.as_slice() else { return None };
+            let node = self.node(*id);
+            LostDevices::on_node(node, device).filter(|_| is_accelerator(device))
+        });
+        lost.map(Unplaced::LostDevices)
+    }
+
+    /// Finds the nodes that only their taints close to the pod.
+    fn taints(&self, refusals: &[(NodeId, Rejection)]) -> Option<Unplaced> {
+        let mut spec = self.pod.spec.clone();
+        spec.tolerations
+            .extend([Toleration { operator: "Exists".to_owned(), ..Toleration::default() }]);
+        let tolerant = IncomingPod { spec: &spec, ..self.pod };
+        let tainted = refusals.iter().filter(|(id, rejection)| {
+            rejection.plugin == super::taint_toleration::PLUGIN
+                && !self.is_control_plane(*id)
+                && !self.is_refused(&tolerant, *id)
+        });
+        let nodes: Vec<&Node> = tainted.map(|(id, _)| self.node(*id)).collect();
+
+        let (snapshot, constraints) =
+            (self.placement.snapshot(), NodeConstraints::from_spec(self.pod.spec));
+        let mut found: Vec<(&Node, String)> = (nodes.iter())
+            .filter_map(|node| Some((*node, blocking_taint(snapshot, node, &constraints)?.key)))
+            .collect();
+        let is_permanent = !found.is_empty();
+        if !is_permanent {
+            for node in &nodes {
+                let untolerated = node.spec.taints.iter().filter(|taint| {
+                    let tolerations = &self.pod.spec.tolerations;
+                    taint.effect != "PreferNoSchedule"
+                        && self.placement.first_matching_toleration(tolerations, taint).is_none()
+                });
+                found.extend(untolerated.map(|taint| (*node, taint.key.clone())));
+            }
+        }
+
+        let keys: BTreeSet<String> = found.iter().map(|(_, key)| key.clone()).collect();
+        let mut nodes: Vec<String> =
+            found.iter().map(|(node, _)| node.metadata.name.clone()).collect();
+        nodes.dedup();
+        let keys: Vec<String> = keys.into_iter().collect();
+        (!keys.is_empty()).then_some(Unplaced::Taints { keys, nodes, is_permanent })
+    }
+}

@@ -1,0 +1,89 @@
+//! For each reason why no node takes a pod, all four commands name the same object and the same repair.
+//!
+//! `web` uses the only GPU of n1, and each row keeps it off n2. The audit sees a second, Pending replica.
+
+use libtest_mimic::{Failed, Trial};
+use serde_json::{Value, json};
+
+use crate::fail_on_problems;
+use crate::runner::{Formats, Input};
+use crate::short_form::ShortForm;
+
+struct Row {
+    name: &'static str,
+    /// Fields of n2.
+    node: Value,
+    object: &'static str,
+    repair: &'static str,
+}
+
+fn rows() -> Vec<Row> {
+    let row = |name, node, object, repair| Row { name, node, object, repair };
+    let taint = |key: &str| json!({"taints": [{"key": key, "effect": "NoSchedule"}]});
+    let gpus = |installed| json!({"capacity": {"nvidia.com/gpu": installed}, "allocatable": {"nvidia.com/gpu": "0"}});
+    let down = json!({"conditions": [{"type": "Ready", "status": "Unknown"}]});
+    let plugin = "repair the device plugin on n2";
+    vec![
+        row("unhealthy-device", json!({"status": gpus("1")}), "n2 offers 0 of its 1", plugin),
+        row("stopped-plugin", json!({"status": gpus("0")}), "n2 offers no nvidia.com/gpu", plugin),
+        row("taint", json!({"spec": taint("team")}), "taint team of n2", "tolerate that taint"),
+        row(
+            "pressure",
+            json!({"spec": taint("node.kubernetes.io/disk-pressure")}),
+            "n2",
+            "end the DiskPressure of n2",
+        ),
+        row("cordon", json!({"spec": {"unschedulable": true}}), "n2", "uncordon n2"),
+        row(
+            "not-ready",
+            json!({"spec": taint("node.kubernetes.io/unreachable"), "status": down}),
+            "n2",
+            "bring n2 back",
+        ),
+    ]
+}
+
+pub fn trials() -> impl Iterator<Item = Trial> {
+    rows().into_iter().map(|row| Trial::test(format!("unplaced/{}", row.name), move || row.check()))
+}
+
+impl Row {
+    fn cluster(&self, has_pending_pod: bool) -> Input {
+        let gpu = json!({"nvidia.com/gpu": "1"});
+        let mut web =
+            json!({"on": ["n1"], "container": {"resources": {"requests": gpu, "limits": gpu}}});
+        if has_pending_pod {
+            let refused =
+                json!({"type": "PodScheduled", "status": "False", "reason": "Unschedulable"});
+            web["on"] = json!(["n1", "n1"]);
+            web["each"] = json!([{}, {"spec": {"nodeName": null}, "status": {"phase": "Pending", "conditions": [refused]}}]);
+        }
+        let form = json!({"nodes": ["n1", "n2", "n3"], "run": {"app/web": web},
+            "nodeFields": {"n1": {"allocatable": gpu}, "n2": {"allocatable": gpu, "object": self.node}}});
+        Input::new(serde_json::from_value::<ShortForm>(form).unwrap().objects_after(&[]))
+    }
+
+    fn check(&self) -> Result<(), Failed> {
+        let mut problems = Vec::new();
+        for line in [
+            "audit",
+            "drain-preflight n1",
+            "node-failure n1",
+            "rollout-preflight deployment/web -n app",
+        ] {
+            let arguments: Vec<String> =
+                line.split(' ').chain(["--complete"]).map(str::to_owned).collect();
+            let answer =
+                self.cluster(line == "audit").run_in_process(&arguments, Formats::JsonAndText)?;
+            let page = answer.page.split_whitespace().collect::<Vec<_>>().join(" ");
+            let (why, to_do) = page.split_once("To do:").unwrap_or_default();
+            if !why.contains(self.object) || !to_do.contains(self.repair) {
+                problems.push(format!(
+                    "{line} lacks `{}` or `{}`:\n{}",
+                    self.object, self.repair, answer.page
+                ));
+            }
+        }
+        fail_on_problems(problems)
+    }
+}
