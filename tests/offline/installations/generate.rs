@@ -62,7 +62,7 @@ pub struct Installation {
     /// The number of first nodes that are large, and share a zone.
     large_nodes: usize,
     /// Whether every second node is an arm64 one.
-    has_two_architectures: bool,
+    pub has_two_architectures: bool,
     /// The millicores that a quota leaves free after the installation, if there is one.
     pub free_quota: Option<u32>,
     /// The minor version of Kubernetes.

@@ -16,7 +16,7 @@ use serde_json::Value;
 use crate::advice_laws::deviating_values;
 use crate::fields::{list, text};
 use crate::runner::{Formats, Input};
-use chart::{KUEUE, NAMESPACE, WORKER};
+use chart::{KUEUE, NAMESPACE, SERVER, WORKER};
 use cluster::{Advice, Cluster};
 use generate::{Installation, NodeKind};
 
@@ -202,7 +202,10 @@ impl Trial {
         for risk in counted_risks(&document) {
             let has_setting = !list(&risk["cure"]["releases"]).is_empty();
             let mut names = list(&risk["workloads"]).iter().map(|workload| text(&workload["name"]));
-            let is_announced = names.next().is_some_and(|name| may_share_node(report, name));
+            // A server that may not start on the other nodes is no limit.
+            let may_be_tied = |name| name == SERVER && self.installation().has_two_architectures;
+            let is_announced =
+                names.next().is_some_and(|name| may_be_tied(name) || may_share_node(report, name));
             ensure(
                 (self.installation().has_impaired_node() || is_announced) && !has_setting,
                 || format!("verify says: {} To do: {}", risk["text"], risk["cure"]["text"]),
@@ -215,7 +218,8 @@ impl Trial {
         self.reach(Law::CleanBill);
         let document = self.cluster.ask(&format!("audit {WITHOUT_LEASES}"), Formats::Json)?;
         // The owner of any other workload can accept its outage.
-        for risk in counted_risks(&document).filter(|risk| risk["cure"]["isInevitable"] == true) {
+        let has_to_do = counted_risks(&document).any(|risk| risk["cure"]["isInevitable"] != true);
+        for risk in counted_risks(&document).filter(|_| !has_to_do) {
             let is_of_chart = |workload: &Value| workload["namespace"] == NAMESPACE;
             ensure(!list(&risk["workloads"]).iter().any(is_of_chart), || {
                 format!("audit fails, and has nothing to do: {}", risk["text"])
