@@ -33,6 +33,8 @@ mod schema;
 mod secrets;
 mod selection;
 mod snapshot;
+#[path = "../support/state_files.rs"]
+mod state_files;
 mod switches;
 mod tables;
 mod values;

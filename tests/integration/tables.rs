@@ -7,6 +7,8 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
+use crate::state_files;
+
 /// The expected verdict and findings of a state or a case, and the public reports that it covers.
 struct Expected {
     verdict: String,
@@ -77,22 +79,16 @@ static STATES: LazyLock<BTreeMap<String, Expected>> = LazyLock::new(expectations
 /// CASE`.
 fn expectations_by_state() -> BTreeMap<String, Expected> {
     let mut states = BTreeMap::new();
-    for folder in ["tests/control_plane/states", "tests/clusters"] {
-        for entry in fs::read_dir(repo_path(folder)).expect(folder) {
-            let path = entry.expect("an entry").path();
-            if path.extension().is_none_or(|extension| extension != "yaml") {
-                continue;
-            }
-            let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
-            let text = fs::read_to_string(&path).expect("a state");
-            let first = serde_saphyr::from_multiple::<Value>(&text).expect("YAML").swap_remove(0);
-            for (case, expect) in first["cases"].as_object().into_iter().flatten() {
-                states
-                    .insert(format!("{name}: {case}"), parse_expected(expect, &expect["reports"]));
-            }
-            if first["expect"].is_object() {
-                states.insert(name, parse_expected(&first["expect"], &first["reports"]));
-            }
+    for path in [state_files::yaml_files("tests/control_plane/states"), state_files::all()].concat()
+    {
+        let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
+        let text = fs::read_to_string(&path).expect("a state");
+        let first = serde_saphyr::from_multiple::<Value>(&text).expect("YAML").swap_remove(0);
+        for (case, expect) in first["cases"].as_object().into_iter().flatten() {
+            states.insert(format!("{name}: {case}"), parse_expected(expect, &expect["reports"]));
+        }
+        if first["expect"].is_object() {
+            states.insert(name, parse_expected(&first["expect"], &first["reports"]));
         }
     }
     states

@@ -1,4 +1,4 @@
-//! Runs the cases in `clusters/*.yaml`. Each file has a small cluster and one or more cases.
+//! Runs the cases in `clusters/SUBJECT/*.yaml`. Each file has a small cluster and one or more cases.
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -56,7 +56,7 @@ pub fn compare_with_single_preflights(flags: &[String], input: &Input) -> Result
             if finding["severity"] != "info" {
                 let counts = finding["accepted"] != true;
                 // The document does not show the order by harm, so any of the most severe findings
-                // may be the worst. `clusters/durations.yaml` checks that order.
+                // may be the worst. The state `durations` checks that order.
                 if counts
                     && worst.is_none_or(|worst| {
                         worst["severity"] == finding["severity"]

@@ -1,5 +1,5 @@
 //! Tests on clusters in files: recordings of real drains (`clusters/recorded/`), and small
-//! hand-written states (`clusters/*.yaml`). `tests/README.md` describes how to write one.
+//! hand-written states (`clusters/SUBJECT/`). `tests/README.md` describes how to write one.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod advice_laws;
@@ -40,6 +40,8 @@ mod snapshots;
 #[allow(dead_code, reason = "the control plane uses the rest")]
 #[path = "../control_plane/state.rs"]
 mod state;
+#[path = "../support/state_files.rs"]
+mod state_files;
 #[path = "../support/style.rs"]
 mod style;
 mod suggestions;
@@ -55,8 +57,7 @@ mod wording;
 #[path = "../support/worse.rs"]
 mod worse;
 
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use gpustack_ha::cluster::kinds::Kind;
 use libtest_mimic::{Arguments, Failed, Trial};
@@ -85,7 +86,7 @@ fn main() {
     trials.extend(withheld::trials(extent));
     trials.extend(seeded_trials(extent));
     trials.extend(installation_trials(extent));
-    for file in yaml_files("tests/clusters") {
+    for file in state_files::all() {
         trials.extend(cases::trials(&file, extent));
     }
     let conclusion = libtest_mimic::run(&arguments, trials);
@@ -113,17 +114,6 @@ fn installation_trials(extent: Extent) -> impl Iterator<Item = Trial> {
         Trial::test(format!("installations/seed-{seed}"), move || installations::check_seed(seed))
     };
     switches::seeds_or(0..count).into_iter().map(trial)
-}
-
-fn yaml_files(folder: &str) -> Vec<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
-    let mut files: Vec<PathBuf> = fs::read_dir(&folder)
-        .expect("the folder")
-        .map(|entry| entry.expect("an entry").path())
-        .filter(|path| path.extension().is_some_and(|extension| extension == "yaml"))
-        .collect();
-    files.sort();
-    files
 }
 
 fn name_of(file: &Path) -> String {

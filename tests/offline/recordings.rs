@@ -13,8 +13,8 @@ use crate::runner::{Formats, Input};
 use crate::sample::{Extent, OneIn};
 use crate::state::{Drain, State, Step};
 use crate::{
-    compare, default_exit_code, each, fail_on_problems, is_kind, laws, name_of, system_classes,
-    wording, yaml_files,
+    compare, default_exit_code, each, fail_on_problems, is_kind, laws, name_of,
+    state_files::yaml_files, system_classes, wording,
 };
 
 /// GPUStack with the values of its chart, which has risks that need a second replica.

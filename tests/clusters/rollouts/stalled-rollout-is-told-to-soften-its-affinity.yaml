@@ -1,4 +1,5 @@
 # The rule of the old pods rejects the new pod, whatever its own template says.
+nodes: []
 cases:
   the cure stops an old pod first:
     {ask: [audit], verdict: unsafe, exit: 1, findings: [rollout-stalls], shows: [stop an old pod], hides: [preferred]}

@@ -1,4 +1,5 @@
 # The pod was never Ready, and its last run took the time of its probe and its grace period.
+nodes: []
 cases:
   the probe is the suspect:
     {ask: [audit], verdict: at-risk, exit: 1, findings: [rollout-stalls], shows: [liveness probe, a startup probe]}

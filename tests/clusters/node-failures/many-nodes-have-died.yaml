@@ -13,7 +13,7 @@ cases:
     {ask: [audit], verdict: unsafe, exit: 1, findings: [node-not-ready], shows: ['n2 and n3 are NotReady, too']}
   stuck prints one set of steps:
     ask: [stuck]
-    verdict: at-risk
+    verdict: unsafe
     exit: 0
     findings: [node-not-responding]
     shows: [To release the pods of n1, these steps for 2 more nodes]

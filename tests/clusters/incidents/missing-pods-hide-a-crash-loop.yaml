@@ -1,7 +1,8 @@
-# A webhook was left behind by an uninstall.
+# The files lack the pods of another namespace. The only pod of api crash-loops.
+nodes: []
 cases:
-  the stalled rollout joins its block:
-    {ask: [audit], verdict: unsafe, exit: 1, findings: [rollout-stalls], hides: [rollout-stalls, replacement-not-created]}
+  it is down:
+    {ask: [audit], verdict: unknown, exit: 3, findings: [rollout-stalls], shows: [api is down]}
 ---
 apiVersion: v1
 kind: Node
@@ -15,7 +16,7 @@ status:
   capacity: {cpu: '8', memory: 32Gi, pods: '110'}
   conditions:
   - {type: Ready, status: 'True', lastTransitionTime: '2026-02-10T10:00:30Z', lastHeartbeatTime: '2026-03-02T10:00:00Z'}
-  nodeInfo: {kubeletVersion: v1.35.2}
+  nodeInfo: {kubeletVersion: v1.35.2, containerRuntimeVersion: 'containerd://2.1.4'}
 ---
 apiVersion: v1
 kind: Node
@@ -29,7 +30,7 @@ status:
   capacity: {cpu: '8', memory: 32Gi, pods: '110'}
   conditions:
   - {type: Ready, status: 'True', lastTransitionTime: '2026-02-10T10:00:30Z', lastHeartbeatTime: '2026-03-02T10:00:00Z'}
-  nodeInfo: {kubeletVersion: v1.35.2}
+  nodeInfo: {kubeletVersion: v1.35.2, containerRuntimeVersion: 'containerd://2.1.4'}
 ---
 apiVersion: v1
 kind: Node
@@ -43,29 +44,95 @@ status:
   capacity: {cpu: '8', memory: 32Gi, pods: '110'}
   conditions:
   - {type: Ready, status: 'True', lastTransitionTime: '2026-02-10T10:00:30Z', lastHeartbeatTime: '2026-03-02T10:00:00Z'}
-  nodeInfo: {kubeletVersion: v1.35.2}
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: MutatingWebhookConfiguration
-metadata: {name: injector}
-webhooks:
-- name: injector.example.com
-  admissionReviewVersions: [v1]
-  sideEffects: None
-  failurePolicy: Fail
-  clientConfig:
-    service: {name: injector, namespace: tools, port: 443}
-  rules:
-  - apiGroups: ['']
-    apiVersions: ['*']
-    operations: [CREATE]
-    resources: [pods]
-  namespaceSelector:
-    matchLabels: {inject: enabled}
+  nodeInfo: {kubeletVersion: v1.35.2, containerRuntimeVersion: 'containerd://2.1.4'}
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: web, namespace: shop, creationTimestamp: '2026-02-20T10:00:00Z', generation: 1}
+metadata: {name: api, namespace: shop, creationTimestamp: '2026-02-20T10:00:00Z', generation: 1}
+spec:
+  replicas: 1
+  selector:
+    matchLabels: {app: api}
+  template:
+    metadata:
+      labels: {app: api}
+    spec:
+      containers:
+      - name: main
+        image: example.com/api:1
+        readinessProbe:
+          httpGet: {path: /ready, port: 8080}
+status:
+  observedGeneration: 1
+  replicas: 1
+  updatedReplicas: 1
+  readyReplicas: 0
+  availableReplicas: 0
+  conditions:
+  - {type: Available, status: 'False', lastTransitionTime: '2026-03-02T05:00:00Z', reason: MinimumReplicasUnavailable}
+  - {type: Progressing, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z', lastUpdateTime: '2026-02-20T10:00:00Z', reason: NewReplicaSetAvailable}
+---
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: api-tdn6t4
+  namespace: shop
+  creationTimestamp: '2026-02-20T10:00:00Z'
+  annotations: {deployment.kubernetes.io/revision: '1'}
+  ownerReferences:
+  - {apiVersion: apps/v1, kind: Deployment, name: api, controller: true}
+spec:
+  replicas: 1
+  selector:
+    matchLabels: {app: api, pod-template-hash: tdn6t4}
+  template:
+    metadata:
+      labels: {app: api, pod-template-hash: tdn6t4}
+    spec:
+      containers:
+      - name: main
+        image: example.com/api:1
+        readinessProbe:
+          httpGet: {path: /ready, port: 8080}
+status: {replicas: 1, readyReplicas: 0}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: api-tdn6t4-lw65g
+  namespace: shop
+  labels: {app: api, pod-template-hash: tdn6t4}
+  creationTimestamp: '2026-02-20T10:00:00Z'
+  ownerReferences:
+  - {apiVersion: apps/v1, kind: ReplicaSet, name: api-tdn6t4, controller: true}
+spec:
+  containers:
+  - name: main
+    image: example.com/api:1
+    readinessProbe:
+      httpGet: {path: /ready, port: 8080}
+  nodeName: n1
+status:
+  phase: Running
+  startTime: '2026-02-20T10:00:00Z'
+  conditions:
+  - {type: Initialized, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
+  - {type: Ready, status: 'False', lastTransitionTime: '2026-03-02T05:00:00Z', reason: ContainersNotReady}
+  - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
+  containerStatuses:
+  - name: main
+    image: example.com/api:1
+    ready: false
+    restartCount: 40
+    started: false
+    state:
+      waiting: {reason: CrashLoopBackOff, message: back-off 5m0s restarting failed container}
+    lastState:
+      terminated: {exitCode: 1, reason: Error, startedAt: '2026-03-02T09:57:54Z', finishedAt: '2026-03-02T09:58:00Z'}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: site, creationTimestamp: '2026-02-20T10:00:00Z', generation: 1}
 spec:
   replicas: 2
   selector:
@@ -93,7 +160,7 @@ apiVersion: apps/v1
 kind: ReplicaSet
 metadata:
   name: web-xkwp5t
-  namespace: shop
+  namespace: site
   creationTimestamp: '2026-02-20T10:00:00Z'
   annotations: {deployment.kubernetes.io/revision: '1'}
   ownerReferences:
@@ -112,70 +179,6 @@ spec:
         readinessProbe:
           httpGet: {path: /ready, port: 8080}
 status: {replicas: 2, readyReplicas: 2}
----
-apiVersion: v1
-kind: Pod
-metadata:
-  name: web-xkwp5t-k6gwc
-  namespace: shop
-  labels: {app: web, pod-template-hash: xkwp5t}
-  creationTimestamp: '2026-02-20T10:00:00Z'
-  ownerReferences:
-  - {apiVersion: apps/v1, kind: ReplicaSet, name: web-xkwp5t, controller: true}
-spec:
-  containers:
-  - name: main
-    image: example.com/web:1
-    readinessProbe:
-      httpGet: {path: /ready, port: 8080}
-  nodeName: n1
-status:
-  phase: Running
-  startTime: '2026-02-20T10:00:00Z'
-  conditions:
-  - {type: Initialized, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
-  - {type: Ready, status: 'True', lastTransitionTime: '2026-02-20T10:00:18Z'}
-  - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
-  containerStatuses:
-  - name: main
-    image: example.com/web:1
-    ready: true
-    restartCount: 0
-    started: true
-    state:
-      running: {startedAt: '2026-02-20T10:00:06Z'}
----
-apiVersion: v1
-kind: Pod
-metadata:
-  name: web-xkwp5t-zgt2v
-  namespace: shop
-  labels: {app: web, pod-template-hash: xkwp5t}
-  creationTimestamp: '2026-02-20T10:00:00Z'
-  ownerReferences:
-  - {apiVersion: apps/v1, kind: ReplicaSet, name: web-xkwp5t, controller: true}
-spec:
-  containers:
-  - name: main
-    image: example.com/web:1
-    readinessProbe:
-      httpGet: {path: /ready, port: 8080}
-  nodeName: n2
-status:
-  phase: Running
-  startTime: '2026-02-20T10:00:00Z'
-  conditions:
-  - {type: Initialized, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
-  - {type: Ready, status: 'True', lastTransitionTime: '2026-02-20T10:00:18Z'}
-  - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
-  containerStatuses:
-  - name: main
-    image: example.com/web:1
-    ready: true
-    restartCount: 0
-    started: true
-    state:
-      running: {startedAt: '2026-02-20T10:00:06Z'}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -292,34 +295,6 @@ status:
       running: {startedAt: '2026-02-20T10:00:06Z'}
 ---
 apiVersion: v1
-kind: Service
-metadata: {name: dns, namespace: kube-system}
-spec:
-  clusterIP: 10.96.0.22
-  selector: {app: dns}
-  ports:
-  - {port: 53, targetPort: 8080, protocol: TCP}
----
-apiVersion: discovery.k8s.io/v1
-kind: EndpointSlice
-metadata:
-  name: dns-m9mlj
-  namespace: kube-system
-  labels: {kubernetes.io/service-name: dns}
-addressType: IPv4
-endpoints:
-- addresses: [10.244.0.12]
-  conditions: {ready: true, serving: true, terminating: false}
-  nodeName: n1
-  targetRef: {kind: Pod, name: dns-5qtpbj-x8r4h, namespace: kube-system}
-- addresses: [10.244.0.13]
-  conditions: {ready: true, serving: true, terminating: false}
-  nodeName: n2
-  targetRef: {kind: Pod, name: dns-5qtpbj-w4h8d, namespace: kube-system}
-ports:
-- {port: 8080, protocol: TCP}
----
-apiVersion: v1
 kind: Namespace
 metadata:
   name: kube-system
@@ -333,8 +308,18 @@ apiVersion: v1
 kind: Namespace
 metadata:
   name: shop
-  labels: {kubernetes.io/metadata.name: shop, inject: enabled}
+  labels: {kubernetes.io/metadata.name: shop}
 ---
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: default, namespace: shop}
+---
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: site
+  labels: {kubernetes.io/metadata.name: site}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: default, namespace: site}

@@ -1,7 +1,8 @@
-# The files lack the pods of another namespace. The only pod of api crash-loops.
+# No pod can be created, because the only pod of a webhook is on the dead node.
+nodes: []
 cases:
-  it is down:
-    {ask: [audit], verdict: unknown, exit: 3, findings: [rollout-stalls], shows: [api is down]}
+  the answer opens with the webhook:
+    {ask: [node-failure, n2], verdict: safe, exit: 0, shows: ['Something is broken now: a webhook']}
 ---
 apiVersion: v1
 kind: Node
@@ -15,7 +16,7 @@ status:
   capacity: {cpu: '8', memory: 32Gi, pods: '110'}
   conditions:
   - {type: Ready, status: 'True', lastTransitionTime: '2026-02-10T10:00:30Z', lastHeartbeatTime: '2026-03-02T10:00:00Z'}
-  nodeInfo: {kubeletVersion: v1.35.2, containerRuntimeVersion: 'containerd://2.1.4'}
+  nodeInfo: {kubeletVersion: v1.35.2}
 ---
 apiVersion: v1
 kind: Node
@@ -23,13 +24,16 @@ metadata:
   name: n2
   creationTimestamp: '2026-02-10T10:00:00Z'
   labels: {kubernetes.io/hostname: n2, kubernetes.io/os: linux}
-spec: {}
+spec:
+  taints:
+  - {key: node.kubernetes.io/unreachable, effect: NoSchedule, timeAdded: '2026-03-02T09:20:00Z'}
+  - {key: node.kubernetes.io/unreachable, effect: NoExecute, timeAdded: '2026-03-02T09:20:00Z'}
 status:
   allocatable: {cpu: '8', memory: 32Gi, pods: '110'}
   capacity: {cpu: '8', memory: 32Gi, pods: '110'}
   conditions:
-  - {type: Ready, status: 'True', lastTransitionTime: '2026-02-10T10:00:30Z', lastHeartbeatTime: '2026-03-02T10:00:00Z'}
-  nodeInfo: {kubeletVersion: v1.35.2, containerRuntimeVersion: 'containerd://2.1.4'}
+  - {type: Ready, status: Unknown, lastTransitionTime: '2026-03-02T09:20:00Z', lastHeartbeatTime: '2026-03-02T09:19:00Z', reason: NodeStatusUnknown, message: Kubelet stopped posting node status.}
+  nodeInfo: {kubeletVersion: v1.35.2}
 ---
 apiVersion: v1
 kind: Node
@@ -43,95 +47,140 @@ status:
   capacity: {cpu: '8', memory: 32Gi, pods: '110'}
   conditions:
   - {type: Ready, status: 'True', lastTransitionTime: '2026-02-10T10:00:30Z', lastHeartbeatTime: '2026-03-02T10:00:00Z'}
-  nodeInfo: {kubeletVersion: v1.35.2, containerRuntimeVersion: 'containerd://2.1.4'}
+  nodeInfo: {kubeletVersion: v1.35.2}
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: api, namespace: shop, creationTimestamp: '2026-02-20T10:00:00Z', generation: 1}
+metadata: {name: policy, namespace: policy, creationTimestamp: '2026-02-20T10:00:00Z', generation: 1}
 spec:
   replicas: 1
   selector:
-    matchLabels: {app: api}
+    matchLabels: {app: policy}
   template:
     metadata:
-      labels: {app: api}
+      labels: {app: policy}
     spec:
       containers:
       - name: main
-        image: example.com/api:1
+        image: example.com/policy:1
         readinessProbe:
           httpGet: {path: /ready, port: 8080}
 status:
   observedGeneration: 1
-  replicas: 1
-  updatedReplicas: 1
+  replicas: 0
+  updatedReplicas: 0
   readyReplicas: 0
   availableReplicas: 0
   conditions:
-  - {type: Available, status: 'False', lastTransitionTime: '2026-03-02T05:00:00Z', reason: MinimumReplicasUnavailable}
+  - {type: Available, status: 'False', lastTransitionTime: '2026-03-02T09:20:00Z', reason: MinimumReplicasUnavailable}
   - {type: Progressing, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z', lastUpdateTime: '2026-02-20T10:00:00Z', reason: NewReplicaSetAvailable}
 ---
 apiVersion: apps/v1
 kind: ReplicaSet
 metadata:
-  name: api-tdn6t4
-  namespace: shop
+  name: policy-tvgb7d
+  namespace: policy
   creationTimestamp: '2026-02-20T10:00:00Z'
   annotations: {deployment.kubernetes.io/revision: '1'}
   ownerReferences:
-  - {apiVersion: apps/v1, kind: Deployment, name: api, controller: true}
+  - {apiVersion: apps/v1, kind: Deployment, name: policy, controller: true}
 spec:
   replicas: 1
   selector:
-    matchLabels: {app: api, pod-template-hash: tdn6t4}
+    matchLabels: {app: policy, pod-template-hash: tvgb7d}
   template:
     metadata:
-      labels: {app: api, pod-template-hash: tdn6t4}
+      labels: {app: policy, pod-template-hash: tvgb7d}
     spec:
       containers:
       - name: main
-        image: example.com/api:1
+        image: example.com/policy:1
         readinessProbe:
           httpGet: {path: /ready, port: 8080}
-status: {replicas: 1, readyReplicas: 0}
+status:
+  replicas: 0
+  readyReplicas: 0
+  conditions:
+  - {type: ReplicaFailure, status: 'True', lastTransitionTime: '2026-03-02T09:25:00Z', reason: FailedCreate, message: 'Internal error occurred: failed calling webhook "policy.example.com": failed to call
+      webhook: no endpoints available for service "policy"'}
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  name: api-tdn6t4-lw65g
-  namespace: shop
-  labels: {app: api, pod-template-hash: tdn6t4}
+  name: policy-tvgb7d-ccm8v
+  namespace: policy
+  labels: {app: policy, pod-template-hash: tvgb7d}
   creationTimestamp: '2026-02-20T10:00:00Z'
   ownerReferences:
-  - {apiVersion: apps/v1, kind: ReplicaSet, name: api-tdn6t4, controller: true}
+  - {apiVersion: apps/v1, kind: ReplicaSet, name: policy-tvgb7d, controller: true}
+  deletionTimestamp: '2026-03-02T09:25:30Z'
+  deletionGracePeriodSeconds: 30
 spec:
   containers:
   - name: main
-    image: example.com/api:1
+    image: example.com/policy:1
     readinessProbe:
       httpGet: {path: /ready, port: 8080}
-  nodeName: n1
+  nodeName: n2
 status:
   phase: Running
   startTime: '2026-02-20T10:00:00Z'
   conditions:
   - {type: Initialized, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
-  - {type: Ready, status: 'False', lastTransitionTime: '2026-03-02T05:00:00Z', reason: ContainersNotReady}
+  - {type: Ready, status: 'False', lastTransitionTime: '2026-03-02T09:20:00Z'}
   - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
   containerStatuses:
   - name: main
-    image: example.com/api:1
-    ready: false
-    restartCount: 40
-    started: false
+    image: example.com/policy:1
+    ready: true
+    restartCount: 0
+    started: true
     state:
-      waiting: {reason: CrashLoopBackOff, message: back-off 5m0s restarting failed container}
-    lastState:
-      terminated: {exitCode: 1, reason: Error, startedAt: '2026-03-02T09:57:54Z', finishedAt: '2026-03-02T09:58:00Z'}
+      running: {startedAt: '2026-02-20T10:00:06Z'}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: policy, namespace: policy}
+spec:
+  clusterIP: 10.96.0.16
+  selector: {app: policy}
+  ports:
+  - {port: 443, targetPort: 8080, protocol: TCP}
+---
+apiVersion: discovery.k8s.io/v1
+kind: EndpointSlice
+metadata:
+  name: policy-7bkcg
+  namespace: policy
+  labels: {kubernetes.io/service-name: policy}
+addressType: IPv4
+endpoints:
+- addresses: [10.244.0.7]
+  conditions: {ready: false, serving: false, terminating: true}
+  nodeName: n2
+  targetRef: {kind: Pod, name: policy-tvgb7d-ccm8v, namespace: policy}
+ports:
+- {port: 8080, protocol: TCP}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: {name: policy}
+webhooks:
+- name: policy.example.com
+  admissionReviewVersions: [v1]
+  sideEffects: None
+  failurePolicy: Fail
+  clientConfig:
+    service: {name: policy, namespace: policy, port: 443}
+  rules:
+  - apiGroups: ['']
+    apiVersions: ['*']
+    operations: [CREATE]
+    resources: [pods]
 ---
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: web, namespace: site, creationTimestamp: '2026-02-20T10:00:00Z', generation: 1}
+metadata: {name: web, namespace: shop, creationTimestamp: '2026-02-20T10:00:00Z', generation: 1}
 spec:
   replicas: 2
   selector:
@@ -147,19 +196,19 @@ spec:
           httpGet: {path: /ready, port: 8080}
 status:
   observedGeneration: 1
-  replicas: 2
-  updatedReplicas: 2
-  readyReplicas: 2
-  availableReplicas: 2
+  replicas: 1
+  updatedReplicas: 1
+  readyReplicas: 1
+  availableReplicas: 1
   conditions:
-  - {type: Available, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z', reason: MinimumReplicasAvailable}
+  - {type: Available, status: 'False', lastTransitionTime: '2026-03-02T09:20:00Z', reason: MinimumReplicasUnavailable}
   - {type: Progressing, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z', lastUpdateTime: '2026-02-20T10:00:00Z', reason: NewReplicaSetAvailable}
 ---
 apiVersion: apps/v1
 kind: ReplicaSet
 metadata:
   name: web-xkwp5t
-  namespace: site
+  namespace: shop
   creationTimestamp: '2026-02-20T10:00:00Z'
   annotations: {deployment.kubernetes.io/revision: '1'}
   ownerReferences:
@@ -177,71 +226,26 @@ spec:
         image: example.com/web:1
         readinessProbe:
           httpGet: {path: /ready, port: 8080}
-status: {replicas: 2, readyReplicas: 2}
----
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: dns, namespace: kube-system, creationTimestamp: '2026-02-20T10:00:00Z', generation: 1}
-spec:
-  replicas: 2
-  selector:
-    matchLabels: {app: dns}
-  template:
-    metadata:
-      labels: {app: dns}
-    spec:
-      containers:
-      - name: main
-        image: example.com/dns:1
-        readinessProbe:
-          httpGet: {path: /ready, port: 8080}
 status:
-  observedGeneration: 1
-  replicas: 2
-  updatedReplicas: 2
-  readyReplicas: 2
-  availableReplicas: 2
+  replicas: 1
+  readyReplicas: 1
   conditions:
-  - {type: Available, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z', reason: MinimumReplicasAvailable}
-  - {type: Progressing, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z', lastUpdateTime: '2026-02-20T10:00:00Z', reason: NewReplicaSetAvailable}
----
-apiVersion: apps/v1
-kind: ReplicaSet
-metadata:
-  name: dns-5qtpbj
-  namespace: kube-system
-  creationTimestamp: '2026-02-20T10:00:00Z'
-  annotations: {deployment.kubernetes.io/revision: '1'}
-  ownerReferences:
-  - {apiVersion: apps/v1, kind: Deployment, name: dns, controller: true}
-spec:
-  replicas: 2
-  selector:
-    matchLabels: {app: dns, pod-template-hash: 5qtpbj}
-  template:
-    metadata:
-      labels: {app: dns, pod-template-hash: 5qtpbj}
-    spec:
-      containers:
-      - name: main
-        image: example.com/dns:1
-        readinessProbe:
-          httpGet: {path: /ready, port: 8080}
-status: {replicas: 2, readyReplicas: 2}
+  - {type: ReplicaFailure, status: 'True', lastTransitionTime: '2026-03-02T09:25:00Z', reason: FailedCreate, message: 'Internal error occurred: failed calling webhook "policy.example.com": failed to call
+      webhook: no endpoints available for service "policy"'}
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  name: dns-5qtpbj-x8r4h
-  namespace: kube-system
-  labels: {app: dns, pod-template-hash: 5qtpbj}
+  name: web-xkwp5t-k6gwc
+  namespace: shop
+  labels: {app: web, pod-template-hash: xkwp5t}
   creationTimestamp: '2026-02-20T10:00:00Z'
   ownerReferences:
-  - {apiVersion: apps/v1, kind: ReplicaSet, name: dns-5qtpbj, controller: true}
+  - {apiVersion: apps/v1, kind: ReplicaSet, name: web-xkwp5t, controller: true}
 spec:
   containers:
   - name: main
-    image: example.com/dns:1
+    image: example.com/web:1
     readinessProbe:
       httpGet: {path: /ready, port: 8080}
   nodeName: n1
@@ -254,7 +258,7 @@ status:
   - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
   containerStatuses:
   - name: main
-    image: example.com/dns:1
+    image: example.com/web:1
     ready: true
     restartCount: 0
     started: true
@@ -264,16 +268,18 @@ status:
 apiVersion: v1
 kind: Pod
 metadata:
-  name: dns-5qtpbj-w4h8d
-  namespace: kube-system
-  labels: {app: dns, pod-template-hash: 5qtpbj}
+  name: web-xkwp5t-zgt2v
+  namespace: shop
+  labels: {app: web, pod-template-hash: xkwp5t}
   creationTimestamp: '2026-02-20T10:00:00Z'
   ownerReferences:
-  - {apiVersion: apps/v1, kind: ReplicaSet, name: dns-5qtpbj, controller: true}
+  - {apiVersion: apps/v1, kind: ReplicaSet, name: web-xkwp5t, controller: true}
+  deletionTimestamp: '2026-03-02T09:25:30Z'
+  deletionGracePeriodSeconds: 30
 spec:
   containers:
   - name: main
-    image: example.com/dns:1
+    image: example.com/web:1
     readinessProbe:
       httpGet: {path: /ready, port: 8080}
   nodeName: n2
@@ -282,11 +288,11 @@ status:
   startTime: '2026-02-20T10:00:00Z'
   conditions:
   - {type: Initialized, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
-  - {type: Ready, status: 'True', lastTransitionTime: '2026-02-20T10:00:18Z'}
+  - {type: Ready, status: 'False', lastTransitionTime: '2026-03-02T09:20:00Z'}
   - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
   containerStatuses:
   - name: main
-    image: example.com/dns:1
+    image: example.com/web:1
     ready: true
     restartCount: 0
     started: true
@@ -296,12 +302,12 @@ status:
 apiVersion: v1
 kind: Namespace
 metadata:
-  name: kube-system
-  labels: {kubernetes.io/metadata.name: kube-system}
+  name: policy
+  labels: {kubernetes.io/metadata.name: policy}
 ---
 apiVersion: v1
 kind: ServiceAccount
-metadata: {name: default, namespace: kube-system}
+metadata: {name: default, namespace: policy}
 ---
 apiVersion: v1
 kind: Namespace
@@ -312,13 +318,3 @@ metadata:
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: default, namespace: shop}
----
-apiVersion: v1
-kind: Namespace
-metadata:
-  name: site
-  labels: {kubernetes.io/metadata.name: site}
----
-apiVersion: v1
-kind: ServiceAccount
-metadata: {name: default, namespace: site}

@@ -1,4 +1,5 @@
 # The Job has ended, and the pod of the Deployment never does.
+nodes: []
 cases:
   the cure is a narrower selector:
     {ask: [audit], verdict: unsafe, exit: 1, findings: [pdb-status-uncomputable], shows: [narrow the selector], hides: [let the drain wait]}

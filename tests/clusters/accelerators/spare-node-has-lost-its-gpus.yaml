@@ -1,4 +1,5 @@
 # With the GPUs of n3, every drain and rollout of llama would work.
+nodes: []
 cases:
   the answer opens with that node:
     {ask: [audit], verdict: unsafe, exit: 1, findings: [node-unhealthy], opens: [n3 offers no], hides: [rollout-stalls]}

@@ -1,7 +1,8 @@
-# No pod can be created, because the only pod of a webhook is on the dead node.
+# A webhook was left behind by an uninstall.
+nodes: []
 cases:
-  the answer opens with the webhook:
-    {ask: [node-failure, n2], verdict: safe, exit: 0, shows: ['Something is broken now: a webhook']}
+  the stalled rollout joins its block:
+    {ask: [audit], verdict: unsafe, exit: 1, findings: [rollout-stalls], hides: [rollout-stalls, replacement-not-created]}
 ---
 apiVersion: v1
 kind: Node
@@ -23,15 +24,12 @@ metadata:
   name: n2
   creationTimestamp: '2026-02-10T10:00:00Z'
   labels: {kubernetes.io/hostname: n2, kubernetes.io/os: linux}
-spec:
-  taints:
-  - {key: node.kubernetes.io/unreachable, effect: NoSchedule, timeAdded: '2026-03-02T09:20:00Z'}
-  - {key: node.kubernetes.io/unreachable, effect: NoExecute, timeAdded: '2026-03-02T09:20:00Z'}
+spec: {}
 status:
   allocatable: {cpu: '8', memory: 32Gi, pods: '110'}
   capacity: {cpu: '8', memory: 32Gi, pods: '110'}
   conditions:
-  - {type: Ready, status: Unknown, lastTransitionTime: '2026-03-02T09:20:00Z', lastHeartbeatTime: '2026-03-02T09:19:00Z', reason: NodeStatusUnknown, message: Kubelet stopped posting node status.}
+  - {type: Ready, status: 'True', lastTransitionTime: '2026-02-10T10:00:30Z', lastHeartbeatTime: '2026-03-02T10:00:00Z'}
   nodeInfo: {kubeletVersion: v1.35.2}
 ---
 apiVersion: v1
@@ -48,134 +46,23 @@ status:
   - {type: Ready, status: 'True', lastTransitionTime: '2026-02-10T10:00:30Z', lastHeartbeatTime: '2026-03-02T10:00:00Z'}
   nodeInfo: {kubeletVersion: v1.35.2}
 ---
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: policy, namespace: policy, creationTimestamp: '2026-02-20T10:00:00Z', generation: 1}
-spec:
-  replicas: 1
-  selector:
-    matchLabels: {app: policy}
-  template:
-    metadata:
-      labels: {app: policy}
-    spec:
-      containers:
-      - name: main
-        image: example.com/policy:1
-        readinessProbe:
-          httpGet: {path: /ready, port: 8080}
-status:
-  observedGeneration: 1
-  replicas: 0
-  updatedReplicas: 0
-  readyReplicas: 0
-  availableReplicas: 0
-  conditions:
-  - {type: Available, status: 'False', lastTransitionTime: '2026-03-02T09:20:00Z', reason: MinimumReplicasUnavailable}
-  - {type: Progressing, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z', lastUpdateTime: '2026-02-20T10:00:00Z', reason: NewReplicaSetAvailable}
----
-apiVersion: apps/v1
-kind: ReplicaSet
-metadata:
-  name: policy-tvgb7d
-  namespace: policy
-  creationTimestamp: '2026-02-20T10:00:00Z'
-  annotations: {deployment.kubernetes.io/revision: '1'}
-  ownerReferences:
-  - {apiVersion: apps/v1, kind: Deployment, name: policy, controller: true}
-spec:
-  replicas: 1
-  selector:
-    matchLabels: {app: policy, pod-template-hash: tvgb7d}
-  template:
-    metadata:
-      labels: {app: policy, pod-template-hash: tvgb7d}
-    spec:
-      containers:
-      - name: main
-        image: example.com/policy:1
-        readinessProbe:
-          httpGet: {path: /ready, port: 8080}
-status:
-  replicas: 0
-  readyReplicas: 0
-  conditions:
-  - {type: ReplicaFailure, status: 'True', lastTransitionTime: '2026-03-02T09:25:00Z', reason: FailedCreate, message: 'Internal error occurred: failed calling webhook "policy.example.com": failed to call
-      webhook: no endpoints available for service "policy"'}
----
-apiVersion: v1
-kind: Pod
-metadata:
-  name: policy-tvgb7d-ccm8v
-  namespace: policy
-  labels: {app: policy, pod-template-hash: tvgb7d}
-  creationTimestamp: '2026-02-20T10:00:00Z'
-  ownerReferences:
-  - {apiVersion: apps/v1, kind: ReplicaSet, name: policy-tvgb7d, controller: true}
-  deletionTimestamp: '2026-03-02T09:25:30Z'
-  deletionGracePeriodSeconds: 30
-spec:
-  containers:
-  - name: main
-    image: example.com/policy:1
-    readinessProbe:
-      httpGet: {path: /ready, port: 8080}
-  nodeName: n2
-status:
-  phase: Running
-  startTime: '2026-02-20T10:00:00Z'
-  conditions:
-  - {type: Initialized, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
-  - {type: Ready, status: 'False', lastTransitionTime: '2026-03-02T09:20:00Z'}
-  - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
-  containerStatuses:
-  - name: main
-    image: example.com/policy:1
-    ready: true
-    restartCount: 0
-    started: true
-    state:
-      running: {startedAt: '2026-02-20T10:00:06Z'}
----
-apiVersion: v1
-kind: Service
-metadata: {name: policy, namespace: policy}
-spec:
-  clusterIP: 10.96.0.16
-  selector: {app: policy}
-  ports:
-  - {port: 443, targetPort: 8080, protocol: TCP}
----
-apiVersion: discovery.k8s.io/v1
-kind: EndpointSlice
-metadata:
-  name: policy-7bkcg
-  namespace: policy
-  labels: {kubernetes.io/service-name: policy}
-addressType: IPv4
-endpoints:
-- addresses: [10.244.0.7]
-  conditions: {ready: false, serving: false, terminating: true}
-  nodeName: n2
-  targetRef: {kind: Pod, name: policy-tvgb7d-ccm8v, namespace: policy}
-ports:
-- {port: 8080, protocol: TCP}
----
 apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingWebhookConfiguration
-metadata: {name: policy}
+kind: MutatingWebhookConfiguration
+metadata: {name: injector}
 webhooks:
-- name: policy.example.com
+- name: injector.example.com
   admissionReviewVersions: [v1]
   sideEffects: None
   failurePolicy: Fail
   clientConfig:
-    service: {name: policy, namespace: policy, port: 443}
+    service: {name: injector, namespace: tools, port: 443}
   rules:
   - apiGroups: ['']
     apiVersions: ['*']
     operations: [CREATE]
     resources: [pods]
+  namespaceSelector:
+    matchLabels: {inject: enabled}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -195,12 +82,12 @@ spec:
           httpGet: {path: /ready, port: 8080}
 status:
   observedGeneration: 1
-  replicas: 1
-  updatedReplicas: 1
-  readyReplicas: 1
-  availableReplicas: 1
+  replicas: 2
+  updatedReplicas: 2
+  readyReplicas: 2
+  availableReplicas: 2
   conditions:
-  - {type: Available, status: 'False', lastTransitionTime: '2026-03-02T09:20:00Z', reason: MinimumReplicasUnavailable}
+  - {type: Available, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z', reason: MinimumReplicasAvailable}
   - {type: Progressing, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z', lastUpdateTime: '2026-02-20T10:00:00Z', reason: NewReplicaSetAvailable}
 ---
 apiVersion: apps/v1
@@ -225,12 +112,7 @@ spec:
         image: example.com/web:1
         readinessProbe:
           httpGet: {path: /ready, port: 8080}
-status:
-  replicas: 1
-  readyReplicas: 1
-  conditions:
-  - {type: ReplicaFailure, status: 'True', lastTransitionTime: '2026-03-02T09:25:00Z', reason: FailedCreate, message: 'Internal error occurred: failed calling webhook "policy.example.com": failed to call
-      webhook: no endpoints available for service "policy"'}
+status: {replicas: 2, readyReplicas: 2}
 ---
 apiVersion: v1
 kind: Pod
@@ -273,8 +155,6 @@ metadata:
   creationTimestamp: '2026-02-20T10:00:00Z'
   ownerReferences:
   - {apiVersion: apps/v1, kind: ReplicaSet, name: web-xkwp5t, controller: true}
-  deletionTimestamp: '2026-03-02T09:25:30Z'
-  deletionGracePeriodSeconds: 30
 spec:
   containers:
   - name: main
@@ -287,7 +167,7 @@ status:
   startTime: '2026-02-20T10:00:00Z'
   conditions:
   - {type: Initialized, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
-  - {type: Ready, status: 'False', lastTransitionTime: '2026-03-02T09:20:00Z'}
+  - {type: Ready, status: 'True', lastTransitionTime: '2026-02-20T10:00:18Z'}
   - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
   containerStatuses:
   - name: main
@@ -298,21 +178,163 @@ status:
     state:
       running: {startedAt: '2026-02-20T10:00:06Z'}
 ---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: dns, namespace: kube-system, creationTimestamp: '2026-02-20T10:00:00Z', generation: 1}
+spec:
+  replicas: 2
+  selector:
+    matchLabels: {app: dns}
+  template:
+    metadata:
+      labels: {app: dns}
+    spec:
+      containers:
+      - name: main
+        image: example.com/dns:1
+        readinessProbe:
+          httpGet: {path: /ready, port: 8080}
+status:
+  observedGeneration: 1
+  replicas: 2
+  updatedReplicas: 2
+  readyReplicas: 2
+  availableReplicas: 2
+  conditions:
+  - {type: Available, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z', reason: MinimumReplicasAvailable}
+  - {type: Progressing, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z', lastUpdateTime: '2026-02-20T10:00:00Z', reason: NewReplicaSetAvailable}
+---
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: dns-5qtpbj
+  namespace: kube-system
+  creationTimestamp: '2026-02-20T10:00:00Z'
+  annotations: {deployment.kubernetes.io/revision: '1'}
+  ownerReferences:
+  - {apiVersion: apps/v1, kind: Deployment, name: dns, controller: true}
+spec:
+  replicas: 2
+  selector:
+    matchLabels: {app: dns, pod-template-hash: 5qtpbj}
+  template:
+    metadata:
+      labels: {app: dns, pod-template-hash: 5qtpbj}
+    spec:
+      containers:
+      - name: main
+        image: example.com/dns:1
+        readinessProbe:
+          httpGet: {path: /ready, port: 8080}
+status: {replicas: 2, readyReplicas: 2}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: dns-5qtpbj-x8r4h
+  namespace: kube-system
+  labels: {app: dns, pod-template-hash: 5qtpbj}
+  creationTimestamp: '2026-02-20T10:00:00Z'
+  ownerReferences:
+  - {apiVersion: apps/v1, kind: ReplicaSet, name: dns-5qtpbj, controller: true}
+spec:
+  containers:
+  - name: main
+    image: example.com/dns:1
+    readinessProbe:
+      httpGet: {path: /ready, port: 8080}
+  nodeName: n1
+status:
+  phase: Running
+  startTime: '2026-02-20T10:00:00Z'
+  conditions:
+  - {type: Initialized, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
+  - {type: Ready, status: 'True', lastTransitionTime: '2026-02-20T10:00:18Z'}
+  - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
+  containerStatuses:
+  - name: main
+    image: example.com/dns:1
+    ready: true
+    restartCount: 0
+    started: true
+    state:
+      running: {startedAt: '2026-02-20T10:00:06Z'}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: dns-5qtpbj-w4h8d
+  namespace: kube-system
+  labels: {app: dns, pod-template-hash: 5qtpbj}
+  creationTimestamp: '2026-02-20T10:00:00Z'
+  ownerReferences:
+  - {apiVersion: apps/v1, kind: ReplicaSet, name: dns-5qtpbj, controller: true}
+spec:
+  containers:
+  - name: main
+    image: example.com/dns:1
+    readinessProbe:
+      httpGet: {path: /ready, port: 8080}
+  nodeName: n2
+status:
+  phase: Running
+  startTime: '2026-02-20T10:00:00Z'
+  conditions:
+  - {type: Initialized, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
+  - {type: Ready, status: 'True', lastTransitionTime: '2026-02-20T10:00:18Z'}
+  - {type: PodScheduled, status: 'True', lastTransitionTime: '2026-02-20T10:00:00Z'}
+  containerStatuses:
+  - name: main
+    image: example.com/dns:1
+    ready: true
+    restartCount: 0
+    started: true
+    state:
+      running: {startedAt: '2026-02-20T10:00:06Z'}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: dns, namespace: kube-system}
+spec:
+  clusterIP: 10.96.0.22
+  selector: {app: dns}
+  ports:
+  - {port: 53, targetPort: 8080, protocol: TCP}
+---
+apiVersion: discovery.k8s.io/v1
+kind: EndpointSlice
+metadata:
+  name: dns-m9mlj
+  namespace: kube-system
+  labels: {kubernetes.io/service-name: dns}
+addressType: IPv4
+endpoints:
+- addresses: [10.244.0.12]
+  conditions: {ready: true, serving: true, terminating: false}
+  nodeName: n1
+  targetRef: {kind: Pod, name: dns-5qtpbj-x8r4h, namespace: kube-system}
+- addresses: [10.244.0.13]
+  conditions: {ready: true, serving: true, terminating: false}
+  nodeName: n2
+  targetRef: {kind: Pod, name: dns-5qtpbj-w4h8d, namespace: kube-system}
+ports:
+- {port: 8080, protocol: TCP}
+---
 apiVersion: v1
 kind: Namespace
 metadata:
-  name: policy
-  labels: {kubernetes.io/metadata.name: policy}
+  name: kube-system
+  labels: {kubernetes.io/metadata.name: kube-system}
 ---
 apiVersion: v1
 kind: ServiceAccount
-metadata: {name: default, namespace: policy}
+metadata: {name: default, namespace: kube-system}
 ---
 apiVersion: v1
 kind: Namespace
 metadata:
   name: shop
-  labels: {kubernetes.io/metadata.name: shop}
+  labels: {kubernetes.io/metadata.name: shop, inject: enabled}
 ---
 apiVersion: v1
 kind: ServiceAccount

@@ -1,4 +1,5 @@
 # The files lack some pods, and the nodes are NotReady.
+nodes: []
 cases:
   their taints are not to be tolerated:
     {ask: [rollout-preflight, deployment/dns, -n, kube-system], verdict: unsafe, exit: 1, findings: [rollout-stalls], shows: [NotReady], hides: [tolerate]}

@@ -1,4 +1,5 @@
 # Free GPUs are behind a taint. The nodes without GPUs were never meant for the pod.
+nodes: []
 cases:
   the taint is the cause:
     {ask: [audit], verdict: unsafe, exit: 1, findings: [rollout-stalls], shows: [taint], hides: [lower the requests]}
