@@ -99,5 +99,5 @@ fn pin_volume(user: &User<'_>) -> Step {
     let rule = json!({"key": "kubernetes.io/hostname", "operator": "In", "values": [str_at(&server, "/spec/nodeName")]});
     let patch = json!({"spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [rule]}]}}}});
     user.succeed(&format!("kubectl patch $(kubectl get pv -o name) --type=merge -p '{patch}'"))?;
-    expect_exit(user, 1, "no other node can use its volume")
+    expect_exit(user, 1, "replicate the data of gpustack-server")
 }
