@@ -20,7 +20,7 @@ use crate::checks::results::AdviceLevel;
 use crate::checks::{object_ref, present, results, rollout, workload_ref};
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::audit::{Audit, EventKind, Problem};
+use crate::document::audit::{Audit, EventKind, PermanentFix, Problem};
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, ObjectRef, RemedyTiming, Severity};
 use crate::document::findings::Findings;
@@ -160,7 +160,9 @@ pub(crate) fn assess(
         let check = RequestCheck::new(snapshot);
         let minor = in_scope.flat_map(|key| check.of_restart(key));
         let mut minor: Vec<Finding> = minor
-            .filter(|it| it.severity == Severity::Info && it.remedy.timing != RemedyTiming::Never)
+            .filter(|note| {
+                note.severity == Severity::Info && note.remedy.timing != RemedyTiming::Never
+            })
             .collect();
         keep_worst_per_object(&mut minor, &options.accept);
         notes.extend(notes::risks(snapshot, EventInfo::new(EventKind::Rollout, &[]), &minor));
@@ -178,13 +180,10 @@ pub(crate) fn assess(
         plan = ReleasePlan::default();
     }
 
-    let prevented: Vec<&Problem> = fixes.iter().flat_map(|fix| &fix.prevents).collect();
-    let open = risks.iter().flat_map(|risk| &risk.problems).filter(|problem| {
-        problem.finding.affects_verdict()
-            && problem.finding.severity != Severity::Unknown
-            && !prevented.iter().any(|other| problem.is_same(other))
-    });
-    let remaining = open.cloned().collect();
+    let mut remaining = Vec::new();
+    if evaluator.options.advice == AdviceLevel::Document {
+        remaining = remaining_problems(&risks, &fixes);
+    }
     let context = FixContext::new(snapshot, evaluator.install);
     let limits = limits::risks(context, problems.iter().copied(), &evaluator.options.kubectl);
     let unavoidable = limits.iter().flat_map(|risk| risk.problems.clone()).collect();
@@ -206,7 +205,7 @@ pub(crate) fn assess(
             .then(|| values_files::collect(snapshot, &plan, &risks, &fixes)),
         helm_values: fix_list::merge_values(&fixes, &plan),
         for_verify: if is_attached { None } else { plan.cure(None, evaluator.options) },
-        risks: [risks, limits].concat(),
+        risks: risks.into_iter().chain(limits).collect(),
         failed_nodes: broken::failed_nodes(snapshot, &broken, &evaluator.options.kubectl),
         workloads: table.into_rows(),
         fixes,
@@ -215,6 +214,17 @@ pub(crate) fn assess(
         findings,
         not_assessed: not_assessed.into_iter().collect(),
     }
+}
+
+/// Returns the problems that count, and that no fix prevents.
+fn remaining_problems(risks: &[Risk], fixes: &[PermanentFix]) -> Vec<Problem> {
+    let prevented: Vec<&Problem> = fixes.iter().flat_map(|fix| &fix.prevents).collect();
+    let open = risks.iter().flat_map(|risk| &risk.problems).filter(|problem| {
+        problem.finding.affects_verdict()
+            && problem.finding.severity != Severity::Unknown
+            && !prevented.iter().any(|other| problem.is_same(other))
+    });
+    open.cloned().collect()
 }
 
 fn find_release_plan(
