@@ -10,18 +10,22 @@ use super::layouts::{follow_answer, install};
 use super::runtime::NAMESPACE;
 use crate::api::str_at;
 
-/// The trials with the operator's chart, and with GPUStack's whole chart.
-pub const NAMES: [&str; 2] = ["clean-bill-operator", "clean-bill-server"];
+/// The first trial has the operator's chart, and the others have GPUStack's whole chart.
+pub const NAMES: [&str; 3] = ["clean-bill-operator", "clean-bill-server", TWO_NODES];
+const TWO_NODES: &str = "clean-bill-two-nodes";
 
 const KUEUE: &str = "kueue-controller-manager";
 
 pub fn run_trial(name: &str, components: &Path) -> Vec<String> {
     let gpu_labels = json!({"feature.node.kubernetes.io/pci-10de.present": "true"});
     let mut nodes = ["n1", "n2", "n3"].map(|name| json!({"name": name})).to_vec();
+    if name == TWO_NODES {
+        nodes.truncate(1);
+    }
     nodes.push(
         json!({"name": "gpu1", "labels": gpu_labels, "allocatable": {"nvidia.com/gpu": "1"}}),
     );
-    let has_server = name == NAMES[1];
+    let has_server = name != NAMES[0];
     super::lasting::run_on_nodes(&nodes, components, &|user| {
         if has_server {
             install_with_server(user)?
@@ -31,6 +35,9 @@ pub fn run_trial(name: &str, components: &Path) -> Vec<String> {
         expect_exit(user, 1, "")?;
         follow_answer(user, "audit")?;
         expect_clean_bill(user)?;
+        if name == TWO_NODES {
+            return Ok(());
+        }
 
         break_kueue(user)?;
         stop_node(user)?;
