@@ -163,7 +163,8 @@ impl<'a> Answer<'a> {
             block.findings = findings.map(|finding| evidence(finding, self.options)).collect();
             block.fix = fixes.of_cure(&risk.cure, "it");
             block.fix.extend(fixes.remarks(&risk.cure, &group.covered));
-            if matches!(risk.severity, Severity::AtRisk | Severity::Unsafe) {
+            // What is broken now needs its repair. A flag in a gate would outlast the incident.
+            if matches!(risk.severity, Severity::AtRisk | Severity::Unsafe) && !risk.is_present() {
                 block.acceptance = accept_flags("To accept this risk, add", group.problems());
             }
         }

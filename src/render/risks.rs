@@ -124,6 +124,7 @@ pub(super) fn effect(finding: &Finding) -> String {
         (Code::QuorumLost, ..) => ("may lose quorum", "may lose quorum"),
         (Code::FailureStaysDown, HarmClass::Degraded, _) => ("stays down", "may stay down"),
         (Code::DependencyOutage, ..) => ("hangs", "may hang"),
+        (Code::NodeNotResponding, ..) => ("node is down", "node is down"),
         (Code::JobInterrupted, ..) => ("is interrupted", "may be interrupted"),
         (code, ..) if BLOCKING_CODES.contains(&code) => ("is blocked", "may be blocked"),
         (_, class, _) if class.is_data_loss() => ("loses data", "may lose data"),

@@ -83,6 +83,29 @@ fn wide_prints_flags_that_accept_each_risk() {
 }
 
 #[test]
+fn wide_does_not_offer_to_accept_what_is_broken_now() {
+    let cluster = crowded_cluster("");
+    let mut list: Value = serde_json::from_reader(cluster.reopen().unwrap()).unwrap();
+    list["items"][3]["status"] = json!({"phase": "Pending", "containerStatuses":
+        [{"name": "main", "state": {"waiting": {"reason": "ImagePullBackOff"}}}]});
+    std::fs::write(&cluster, list.to_string()).unwrap();
+
+    let [page, _] = run("audit -o wide", &cluster);
+    assert!(page.contains("[workload-down]") && !page.contains("--accept=workload-down"), "{page}");
+}
+
+#[test]
+fn the_report_does_not_predict_the_failure_of_a_dead_node() {
+    let cluster = crowded_cluster("");
+    let mut list: Value = serde_json::from_reader(cluster.reopen().unwrap()).unwrap();
+    list["items"][0]["status"]["conditions"][0]["status"] = "Unknown".into();
+    std::fs::write(&cluster, list.to_string()).unwrap();
+
+    let [page, _] = run("audit -o html", &cluster);
+    assert!(page.contains("n1 is NotReady") && !page.contains("Down if a node fails"), "{page}");
+}
+
+#[test]
 fn long_values_are_printed_if_the_command_would_not_see_the_same_cluster() {
     let file = "examples/gpustack.yaml";
     assert!(

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::document::audit::{Audit, AuditCell, EventKind, WorkloadAudit};
+use crate::document::codes::Code;
 use crate::document::finding::{Finding, Severity, Verdict};
 use crate::document::phrasing::capitalize_unless_name;
 use crate::render::audit;
@@ -32,7 +33,8 @@ pub(in crate::render) fn picture(doc: &Audit) -> Option<Picture> {
     if doc.workloads.is_empty() {
         return None;
     }
-    let faults = doc.risks.iter().filter(|it| it.is_present() && it.severity > Severity::Info);
+    let faults =
+        doc.risks.iter().filter(|risk| risk.is_present() && risk.severity > Severity::Info);
     let broken: BTreeSet<_> = faults.clone().flat_map(|risk| &risk.workloads).collect();
     let effects = faults.map(|risk| {
         let names = risk.problems.iter().flat_map(|problem| problem.finding.names());
@@ -43,7 +45,7 @@ pub(in crate::render) fn picture(doc: &Audit) -> Option<Picture> {
     for row in &doc.workloads {
         let (cell, name) = (failure_cell(row), title(doc, row));
         let is_broken = broken.iter().any(|own| own.is_named(&row.kind, &row.namespace, &row.name));
-        if cell.outcome().is_some_and(Finding::is_present) {
+        if cell.outcome().is_some_and(|finding| has_happened(doc, finding)) {
             continue;
         }
         if cell.outcome().is_some_and(|finding| !finding.stays_up) {
@@ -74,6 +76,14 @@ pub(in crate::render) fn picture(doc: &Audit) -> Option<Picture> {
 
 fn failure_cell(row: &WorkloadAudit) -> &AuditCell {
     &row.cells[EventKind::NodeFailure as usize]
+}
+
+/// Returns whether a finding is about the present, or about the failure of a node that is down.
+fn has_happened(doc: &Audit, finding: &Finding) -> bool {
+    let is_about_its_node = |fault: &Finding| {
+        fault.code == Code::NodeNotReady && finding.node.as_ref() == Some(&fault.object.name)
+    };
+    finding.is_present() || doc.findings.iter().any(is_about_its_node)
 }
 
 /// The pod of a DaemonSet goes with its node. So does a workload on one node, even if that harms
