@@ -68,8 +68,11 @@ pub(crate) fn may_be_fenced(pod: &Pod) -> bool {
 /// (<https://cloudnative-pg.io/documentation/current/fencing>).
 pub(crate) fn is_fenced(snapshot: &Snapshot, pod: &Pod) -> bool {
     let Some(owner) = pod.metadata.controller() else { return false };
-    let cluster = snapshot.postgres_clusters.find(&pod.metadata.namespace, &owner.name);
-    let list = cluster.and_then(|it| it.metadata.annotations.get_str("cnpg.io/fencedInstances"));
+    let Some(cluster) = snapshot.postgres_clusters.find(&pod.metadata.namespace, &owner.name)
+    else {
+        return false;
+    };
+    let list = cluster.metadata.annotations.get_str("cnpg.io/fencedInstances");
     let Some(Ok(names)) = list.map(serde_json::from_str::<Vec<String>>) else { return false };
     may_be_fenced(pod) && names.iter().any(|name| name == "*" || *name == pod.metadata.name)
 }

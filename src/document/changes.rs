@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::document::finding::{ObjectRef, Severity};
 use crate::document::outcome::BLOCKING_CODES;
+use crate::document::phrasing::first_sentence;
 
 /// The characters that the API server uses in generated names
 /// (`k8s.io/apimachinery/pkg/util/rand/rand.go`, alphanums).
@@ -145,9 +146,11 @@ impl ComparableResult {
                 continue;
             }
             // The JSON has the effect and the cause as one text, which starts with the effect.
-            let effect = text.split_once(". ").map_or(text.as_str(), |(first, _)| first);
-            for change in gone.iter_mut().filter(|change| problems.iter().any(|it| it.is(change))) {
-                change.risk.get_or_insert_with(|| effect.to_owned());
+            let effect = first_sentence(text);
+            for change in gone.iter_mut() {
+                if problems.iter().any(|problem| problem.is(change)) {
+                    change.risk.get_or_insert_with(|| effect.to_owned());
+                }
             }
         }
     }

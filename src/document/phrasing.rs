@@ -190,6 +190,11 @@ pub(crate) fn join_clauses(clauses: &[String]) -> String {
     }
 }
 
+/// Returns the text before the first period that another sentence follows.
+pub(crate) fn first_sentence(text: &str) -> &str {
+    text.split_once(". ").map_or(text, |(first, _)| first)
+}
+
 /// Returns `one` if the count is 1, and `several` otherwise.
 pub(crate) const fn singular_or_plural<'a>(
     count: usize,
@@ -239,6 +244,12 @@ pub(crate) fn distinct_names<'k>(keys: impl IntoIterator<Item = &'k WorkloadKey>
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_period_inside_a_word_ends_no_sentence() {
+        assert_eq!(first_sentence("v1.2 is down. It crashes. Fix it"), "v1.2 is down");
+        assert_eq!(first_sentence("v1.2 is down"), "v1.2 is down");
+    }
 
     #[test]
     fn an_age_has_the_largest_useful_unit() {

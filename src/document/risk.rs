@@ -190,7 +190,7 @@ impl Problem {
             severity: finding.severity,
             certainty,
             is_primary: !finding.follows_from_outage(),
-            rejects_new_pods: finding.statement.as_ref().is_some_and(|it| it.rejects_new_pods),
+            rejects_new_pods: finding.statement.as_ref().is_some_and(|text| text.rejects_new_pods),
             harm: finding.harm,
         }
     }

@@ -158,6 +158,30 @@ mod tests {
     use crate::kubernetes::testing::snapshot;
 
     #[test]
+    fn a_probe_is_suspected_if_a_first_start_was_stopped_at_its_limit() {
+        for (exit, end, unready_since, expected) in [
+            ("exitCode: 137", "06:40", "00:00", Some(("liveness", 90))),
+            ("exitCode: 0", "06:30", "00:00", Some(("liveness", 90))),
+            ("exitCode: 1", "06:40", "00:00", None),
+            ("exitCode: 137, reason: OOMKilled", "06:40", "00:00", None),
+            ("exitCode: 137", "05:20", "00:00", None),
+            ("exitCode: 137", "06:40", "06:00", None),
+        ] {
+            let mut cluster = snapshot(&format!(
+                "{{apiVersion: v1, kind: Pod, metadata: {{name: p, namespace: n}}, spec: {{nodeName: a, \
+                containers: [{{name: c, livenessProbe: {{periodSeconds: 10, failureThreshold: 9}}}}]}}, \
+                status: {{phase: Running, conditions: [{{type: Ready, status: 'False', \
+                lastTransitionTime: '2026-01-01T00:{unready_since}Z'}}], containerStatuses: [{{name: c, \
+                restartCount: 3, lastState: {{terminated: {{{exit}, startedAt: '2026-01-01T00:05:00Z', \
+                finishedAt: '2026-01-01T00:{end}Z'}}}}}}]}}}}"
+            ));
+            cluster.observed_at = "2026-01-01T00:07:00Z".parse().ok();
+            let pod = cluster.pods.find("n", "p").unwrap();
+            assert_eq!(killing_probe(&cluster, pod, "c"), expected, "{exit} {end} {unready_since}");
+        }
+    }
+
+    #[test]
     fn pods_that_end_together_were_rebooted() {
         let pod = |index| {
             // The other pods are younger, and have restarted only in this reboot.

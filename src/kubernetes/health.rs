@@ -730,6 +730,22 @@ mod tests {
     }
 
     #[test]
+    fn only_a_network_error_blames_the_registry() {
+        for (image, message, expected) in [
+            ("registry.example.com/a/b:1", "i/o timeout", Some("registry.example.com")),
+            ("localhost:5000/b", "connection refused", Some("localhost:5000")),
+            ("library/redis", "no route to host", Some("docker.io")),
+            ("registry.example.com/a/b:1", "not found", None),
+        ] {
+            let status =
+                format!("state: {{waiting: {{reason: ErrImagePull, message: '{message}'}}}}");
+            let cluster = unready_for(1, &format!("image: '{image}'"), &status);
+            let found = failing_registry(cluster.pods.find("n", "p").unwrap(), "c");
+            assert_eq!(found, expected.map(|host| (host, message)), "{image}");
+        }
+    }
+
+    #[test]
     fn container_errors_count_at_once() {
         let container = "c";
         for (status, expected) in [

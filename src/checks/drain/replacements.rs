@@ -461,9 +461,12 @@ pub(super) fn pending_issue(
     };
     // The cordon of the drained node is among the rejections, so rules may not be the obstacle.
     let obstacle = if obstacle == Obstacle::Rules { Obstacle::Room } else { obstacle };
-    let blamed = first_pending
-        .filter(|_| !rejections.is_empty())
-        .and_then(|(end, position)| blame(context, &entry.key, end, position));
+    let blamed = match first_pending {
+        Some((end, position)) if !rejections.is_empty() => {
+            blame(context, &entry.key, end, position)
+        }
+        _ => None,
+    };
     let (another_node, spare_node) = match &blamed {
         Some((_, remedy)) => (remedy.text.clone(), remedy.spare_node.clone()),
         None => (lasting::scheduling_step(context.fixes(), &entry.key, obstacle), None),

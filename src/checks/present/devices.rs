@@ -3,6 +3,7 @@
 use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{new_finding, object_ref};
 use crate::cluster::objects::Pod;
+use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::origin::Fault;
@@ -18,21 +19,17 @@ use super::cause::{RootCause, describe_pod};
 pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let snapshot = facts.snapshot;
     let mut findings = Vec::new();
-    for node in snapshot.nodes.loaded().iter().filter(|node| node.is_ready()) {
+    for node in snapshot.nodes.loaded() {
+        if !node.is_ready() || offers_accelerators(node) {
+            continue;
+        }
         let mut devices = node.status.allocatable.keys().filter(|name| is_accelerator(name));
         let Some(lost) = devices.find_map(|device| LostDevices::on_node(node, device)) else {
             continue;
         };
-        let is_stuck_plugin = |pod: &&Pod| {
-            (accelerators::needs_driver(&pod.spec) || pod.metadata.name.contains("device-plugin"))
-                && !pod.is_finished()
-                && !patience::awaits_driver(snapshot, pod)
-                && health::fault(snapshot, pod).is_some()
-                && health::has_been_unready_for(snapshot, pod, patience::MIN_SECONDS)
-        };
         let name = node.metadata.name.as_str();
-        let plugin = snapshot.pods.loaded_on_node(name).find(is_stuck_plugin);
-        let Some(plugin) = plugin.filter(|_| !offers_accelerators(node)) else { continue };
+        let mut pods = snapshot.pods.loaded_on_node(name);
+        let Some(plugin) = pods.find(|pod| is_stuck_plugin(snapshot, pod)) else { continue };
 
         let object = object_ref("Node", "", name);
         let message = unplaced::why(&Unplaced::LostDevices(lost));
@@ -48,4 +45,12 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         findings.push(cause.link(finding, &[]));
     }
     findings
+}
+
+fn is_stuck_plugin(snapshot: &Snapshot, pod: &Pod) -> bool {
+    (accelerators::needs_driver(&pod.spec) || pod.metadata.name.contains("device-plugin"))
+        && !pod.is_finished()
+        && !patience::awaits_driver(snapshot, pod)
+        && health::fault(snapshot, pod).is_some()
+        && health::has_been_unready_for(snapshot, pod, patience::MIN_SECONDS)
 }

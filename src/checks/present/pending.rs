@@ -5,6 +5,7 @@ use crate::cluster::objects::{
     Node, PersistentVolume, PersistentVolumeClaim, Pod, SelectorRequirement,
 };
 use crate::document::origin::Fault;
+use crate::document::phrasing::first_sentence;
 use crate::document::unplaced;
 use crate::fixes::strategy::{self, Patch};
 use crate::fixes::{Cost, lasting, recommended};
@@ -98,8 +99,12 @@ fn cause_in_old_pods(
     pod: &Pod,
     reason: &Reason,
 ) -> Option<RootCause> {
-    let deployment = state.deployment().filter(|_| state.is_complete())?;
-    surge::fenceposts(deployment).filter(|(_, unavailable)| *unavailable == 0)?;
+    let deployment = state.deployment()?;
+    let (_, unavailable) = surge::fenceposts(deployment)?;
+    if unavailable > 0 || !state.is_complete() {
+        return None;
+    }
+
     let (mut placement, incoming) = (state.facts.placement().clone(), IncomingPod::from_pod(pod));
     if scheduling::fits_anywhere(&placement, &incoming, true) {
         return None;
@@ -398,17 +403,9 @@ impl PendingPod<'_, '_, '_> {
             };
         };
         // The later sentences only say that preemption did not help.
-        let why = match condition
-            .message
-            .unshortened()
-            .split(". ")
-            .next()
-            .filter(|text| !text.is_empty())
-        {
-            Some(message) => {
-                format!("the scheduler finds no node ({})", Quoted::new(message).clause())
-            }
-            None => "the scheduler finds no node".to_owned(),
+        let why = match first_sentence(condition.message.unshortened()) {
+            "" => "the scheduler finds no node".to_owned(),
+            message => format!("the scheduler finds no node ({})", Quoted::new(message).clause()),
         };
         Reason {
             why,

@@ -169,7 +169,7 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
             format!("raise {resource} in quota {quota}, or lower revisionHistoryLimit to delete old revisions")
         }
         Stall::Refused(_) => "change the pod template, or what rejects it".to_owned(),
-        Stall::Webhook(name, _) if awaited_service(snapshot, stall).is_some_and(|it| is_missing(&it)) => {
+        Stall::Webhook(name, _) if awaited_service(snapshot, stall).is_some_and(|service| is_missing(&service)) => {
             format!("restore the Service of webhook {name}, or delete the webhook if it was uninstalled")
         }
         Stall::Webhook(name, Stage::Workload | Stage::Revision) => { format!("bring up the pods that serve webhook {name}, or exempt this namespace from it") }

@@ -10,6 +10,7 @@ use crate::cluster::objects::WorkloadKind;
 use crate::cluster::objects::{DaemonSet, Deployment, Lease, Node, Pod, PodSpec, StringMap};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::document::kubectl::CommandBuilder;
+use crate::document::phrasing::first_sentence;
 use crate::document::placement::ReplicaState;
 use crate::fixes::FixContext;
 use crate::gpustack::components::{
@@ -411,7 +412,7 @@ fn why_pending(pod: &Pod) -> Option<String> {
         }
         (reason, "") => reason.to_owned(),
         // The later sentences only say that preemption did not help.
-        (_, message) => message.split(". ").next().unwrap_or(message).to_owned(),
+        (_, message) => first_sentence(message).to_owned(),
     })
 }
 

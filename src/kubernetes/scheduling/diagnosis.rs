@@ -256,8 +256,10 @@ impl<'q> UnplacedPod<'q, '_> {
     fn lost_devices(&self, refusals: &[(NodeId, Rejection)]) -> Option<Unplaced> {
         let lost = refusals.iter().find_map(|(id, rejection)| {
             let [device] = rejection.insufficient.as_slice() else { return None };
-            let node = self.node(*id);
-            LostDevices::on_node(node, device).filter(|_| is_accelerator(device))
+            if !is_accelerator(device) {
+                return None;
+            }
+            LostDevices::on_node(self.node(*id), device)
         });
         lost.map(Unplaced::LostDevices)
     }

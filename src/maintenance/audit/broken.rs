@@ -72,7 +72,8 @@ pub(super) fn failed_nodes(
     kubectl: &CommandBuilder,
 ) -> Vec<FailedNode> {
     let baseline = LazyCell::new(|| Baseline::new(snapshot));
-    let down = problems.iter().filter(|it| it.code == Code::NodeNotReady && it.is_unsafe());
+    let down =
+        problems.iter().filter(|problem| problem.code == Code::NodeNotReady && problem.is_unsafe());
     let nodes = down.filter_map(|problem| snapshot.nodes.find("", &problem.object.name));
     nodes
         .filter(|node| current::has_failed(node))

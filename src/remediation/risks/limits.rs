@@ -72,7 +72,9 @@ pub(crate) fn mark_replicas(findings: &mut Findings, outages: &[Problem]) {
 /// Returns the single servers of GPUStack to which the events do nothing but stop them for a while.
 fn servers_that_can_move(snapshot: &Snapshot, outcomes: &Outcomes) -> BTreeSet<ObjectRef> {
     let (mut servers, mut tied) = (BTreeSet::new(), BTreeSet::new());
-    for problem in outcomes.values().flatten().filter(|it| it.subject.kind == "StatefulSet") {
+    for problem in
+        outcomes.values().flatten().filter(|problem| problem.subject.kind == "StatefulSet")
+    {
         let key = workload_key(&problem.subject);
         if !serving::is_server_workload(snapshot, &key)
             || desired_replicas(snapshot, &key) != Some(1)
@@ -91,7 +93,7 @@ fn servers_that_can_move(snapshot: &Snapshot, outcomes: &Outcomes) -> BTreeSet<O
 }
 
 /// The wait for the out-of-service taint is the only lasting outage that can be a limit.
-fn is_outage_of_server(problem: &Problem) -> bool {
+pub(super) fn is_outage_of_server(problem: &Problem) -> bool {
     match problem.cause {
         Cause::NeedsFencing => problem.finding.waits_only_for_taint,
         Cause::OneReplica => OUTAGE_CODES.contains(&problem.code) && !is_lasting(&problem.finding),

@@ -164,3 +164,20 @@ fn the_cause_of_a_problem_is_its_weakness_or_else_its_evidence() {
     assert!(why(Cause::NoRoom, Certainty::Possible).starts_with("it may not fit"));
     assert_eq!(why(Cause::Other(Code::SingleReplica), Certainty::Certain), "its disk is full");
 }
+
+#[test]
+fn only_an_outage_that_ends_or_waits_for_the_taint_is_one_of_the_server() {
+    let of = |cause, class| problem("server", cause, Severity::Unsafe, class);
+    let mut waits = of(Cause::NeedsFencing, HarmClass::NeedsAction);
+    assert!(!limits::is_outage_of_server(&waits));
+    waits.finding.waits_only_for_taint = true;
+    assert!(limits::is_outage_of_server(&waits));
+
+    let mut restarts = of(Cause::OneReplica, HarmClass::Platform);
+    restarts.finding.severity = Severity::AtRisk;
+    assert!(limits::is_outage_of_server(&restarts));
+    restarts.code = Code::LocalData;
+    assert!(!limits::is_outage_of_server(&restarts));
+    assert!(!limits::is_outage_of_server(&of(Cause::OneReplica, HarmClass::NeedsAction)));
+    assert!(!limits::is_outage_of_server(&of(Cause::NoRoom, HarmClass::Platform)));
+}
