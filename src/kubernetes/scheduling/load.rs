@@ -106,6 +106,13 @@ impl Placement<'_> {
         })
     }
 
+    /// Returns whether a node certainly lacks the free capacity for a load.
+    pub(crate) fn lacks_room_for(&self, node: NodeId, load: &Load<'_>) -> bool {
+        // A device class can provide a resource that no node lists.
+        self.snapshot.device_classes.loaded().is_empty()
+            && self.crowds_out(node, &Load::default(), load)
+    }
+
     /// Returns those of `nodes` on which `pod` would leave too little room for `other`.
     pub(crate) fn crowding_nodes(
         &self,

@@ -111,6 +111,10 @@ impl NodeSet {
         self.trim();
     }
 
+    pub(crate) fn is_disjoint(&self, other: &Self) -> bool {
+        self.words.iter().zip(&other.words).all(|(own, other)| own & other == 0)
+    }
+
     /// Returns the difference and the intersection with another set, in that order.
     pub fn split(&self, other: &Self) -> (Self, Self) {
         let (mut without, mut with) = (self.clone(), self.clone());

@@ -86,6 +86,16 @@ pub(super) fn pending_rivals<'a>(model: &Model<'a>) -> Vec<PendingRival<'a>> {
     pending_rivals
 }
 
+/// Returns the placement without any pod that the event may stop.
+pub(super) fn without_candidates<'a>(model: &Model<'a>) -> Placement<'a> {
+    let mut placement = model.placement.clone();
+    for candidate in model.candidates.iter() {
+        let meta = &candidate.pod.metadata;
+        placement.remove(candidate.node, &meta.namespace, &meta.name);
+    }
+    placement
+}
+
 /// Binds unrelated Pending pods to the uncordoned nodes ahead of any replacement. Returns the pods
 /// that fit.
 pub(super) fn schedule_rivals_first<'a>(
@@ -95,9 +105,11 @@ pub(super) fn schedule_rivals_first<'a>(
     let mut placed = Vec::new();
     for group in model.baseline.unscheduled_pods() {
         for pod in group.iter().map(|index| model.baseline.pod(*index)) {
+            let prepared = PreparedPod::new(&IncomingPod::from_pod(pod));
             let fits = |node: &&NodeId| {
-                scheduling::decide_on_node(placement, &IncomingPod::from_pod(pod), **node)
-                    == Decision::Fits
+                !scheduling::is_rejected_locally(placement, &prepared, **node)
+                    && scheduling::decide_on_node_prepared(placement, &prepared, **node)
+                        == Decision::Fits
             };
             let Some(node) = model.nodes.iter().find(fits).filter(|_| !is_simulated(model, pod))
             else {
@@ -124,18 +136,20 @@ impl<'a> PendingRival<'a> {
             .map(|index| model.baseline.pod(*index))
             .find(|pod| !is_simulated(model, pod))?;
         let incoming = IncomingPod::from_pod(pod);
-        let mut load = Load::default();
-        load.add(&Load::for_pod(&incoming), group.len());
         let mut new = Self {
             pod,
             incoming,
             prepared: PreparedPod::new(&incoming),
-            load,
+            load: Load::default(),
             nominated: placement.node_id(&pod.status.nominated_node_name),
             resources_only: false,
         };
+        if new.feasible_nodes(placement).is_empty() {
+            return None;
+        }
+        new.load.add(&new.prepared.load(), group.len());
         new.resources_only = new.competes_only_for_resources(model);
-        (!new.feasible_nodes(placement).is_empty()).then_some(new)
+        Some(new)
     }
 
     /// Returns the nodes on which one of the pods may fit.

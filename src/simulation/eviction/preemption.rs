@@ -49,10 +49,9 @@ impl<'a> Run<'_, 'a, '_> {
         if self.sampler.failed_preemptions.borrow().contains(&attempt) {
             return false;
         }
-        let pod = if waiting.is_some() {
-            &scheduling::PreparedPod::new(incoming)
-        } else {
-            self.sampler.prepared(state.replacements[index].controller, incoming)
+        let pod = match waiting {
+            Some(id) => self.sampler.prepared_waiting(id),
+            None => self.sampler.prepared(state.replacements[index].controller, incoming),
         };
         let decisions = scheduling::decide_all_prepared(&state.placement, pod);
         let preemption_candidates =

@@ -26,9 +26,9 @@
 //! represents all.
 
 mod facts;
-pub(super) mod order;
+pub(crate) mod order;
 
-use std::cell::{OnceCell, RefCell};
+use std::cell::{LazyCell, OnceCell, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -36,6 +36,7 @@ use foldhash::HashSet;
 
 use super::ids::WaitingId;
 use crate::document::gap::Gap;
+use crate::kubernetes::preemption;
 use crate::kubernetes::scheduling::{
     self, Decisions, IncomingPod, NodeSet, Placement, PreparedPod, ScoringInputs,
 };
@@ -112,6 +113,7 @@ pub(crate) struct Sampler<'a, 'b> {
     pub(super) order_independent: bool,
     /// Each controller's template, preprocessed for the scheduler's filters.
     prepared: IdVec<ControllerId, OnceCell<PreparedPod<'a>>>,
+    prepared_waiting: IdVec<WaitingId, OnceCell<PreparedPod<'a>>>,
     /// Like `prepared`, but without resource requests.
     prepared_without_requests: IdVec<ControllerId, OnceCell<PreparedPod<'a>>>,
     /// Each controller's feasible nodes before any replacement is placed.
@@ -172,10 +174,28 @@ impl<'a, 'b> Sampler<'a, 'b> {
         if !sampler.order_dependent.is_empty() {
             sampler.pending_rivals = pending_rivals;
         }
-        sampler.order_independent = model.waiting.is_empty()
-            && model.later_nodes.is_empty()
-            && sampler.order_dependent.is_empty();
+        sampler.order_independent = model.later_nodes.is_empty()
+            && sampler.order_dependent.is_empty()
+            && sampler.waiting_pods_stay_pending();
         sampler
+    }
+
+    /// Returns whether no node has room for a pod that was already Pending, even after the evictions.
+    fn waiting_pods_stay_pending(&self) -> bool {
+        let vacated = LazyCell::new(|| pending::without_candidates(self.model));
+        self.model.waiting.with_ids().all(|(id, waiting)| {
+            preemption::pod_priority(&waiting.pod.spec) <= self.model.baseline.lowest_priority()
+                && scheduling::is_rejected_everywhere(&vacated, self.prepared_waiting(id))
+        })
+    }
+
+    /// Returns a pod that was already Pending, which has its own spec.
+    pub(super) fn prepared_waiting(&self, id: WaitingId) -> &PreparedPod<'a> {
+        self.prepared_waiting[id].get_or_init(|| {
+            let others = self.prepared_waiting.iter().filter_map(OnceCell::get);
+            PreparedPod::new(&IncomingPod::from_pod(self.model.waiting[id].pod))
+                .sharing_cache_with(others)
+        })
     }
 
     /// Builds the context without the order-independence check, which only pays off for many runs.
@@ -188,6 +208,7 @@ impl<'a, 'b> Sampler<'a, 'b> {
             order_dependent: Vec::new(),
             pending_rivals: Vec::new(),
             prepared: model.controllers.map(|_| OnceCell::new()),
+            prepared_waiting: model.waiting.map(|_| OnceCell::new()),
             initial_feasibility: model.controllers.map(|_| OnceCell::new()),
             scoring_inputs: model.controllers.map(|_| OnceCell::new()),
             has_capacity: model.controllers.map(|_| false),

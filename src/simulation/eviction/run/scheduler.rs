@@ -5,7 +5,7 @@ use crate::cluster::kinds::Kind;
 use crate::document::gap::{Gap, GapClass};
 use crate::kubernetes::health;
 use crate::kubernetes::patience;
-use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, PreparedPod};
+use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet};
 use crate::simulation::eviction::chooser::Chooser;
 use crate::simulation::eviction::ids::{ControllerId, IdVec, ReplacementId};
 use crate::simulation::eviction::pending;
@@ -376,8 +376,9 @@ impl<'a> Run<'_, 'a, '_> {
     ) -> NodeSet {
         let replacement = &state.replacements[index];
         let decisions = match replacement.waiting {
-            // A pod that was already Pending has its own spec, so the cache does not apply.
-            Some(_) => scheduling::feasible_nodes(&state.placement, &PreparedPod::new(incoming)),
+            Some(id) => {
+                scheduling::feasible_nodes(&state.placement, self.sampler.prepared_waiting(id))
+            }
             None => self.sampler.decisions_for_feasible_nodes(
                 &state.placement,
                 replacement.controller,

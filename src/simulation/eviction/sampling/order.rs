@@ -8,16 +8,16 @@
 //! nodes must keep enough capacity even if all other replacements and Pending pods are placed
 //! first. Pods that repel each other must do so by a single topology key, so that each one closes
 //! at most its own domain to the next. If this holds for every controller, none of them has a
-//! Pending pod, and no later drain is known, then one scheduling order represents all. Other
-//! choices, such as timing, are still explored. A property test compares this shortcut with full
-//! enumeration.
+//! Pending pod that may get a node, and no later drain is known, then one scheduling order represents
+//! all. Other choices, such as timing, are still explored. A property test compares this shortcut with
+//! full enumeration.
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use super::get_or_prepare;
 use crate::kubernetes::scheduling::load::Load;
-use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, Placement, PreparedPod};
+use crate::kubernetes::scheduling::{self, IncomingPod, NodeSet, Placement, PreparedPod};
 use crate::kubernetes::{host_ports, selectors};
 use crate::simulation::eviction::ids::{ControllerId, IdVec};
 use crate::simulation::eviction::model::{Controller, Model};
@@ -77,10 +77,7 @@ impl<'r, 'a> CompetingPods<'r, 'a> {
         template: &IncomingPod<'a>,
     ) -> bool {
         let entry = &model.controllers[controller];
-        if !entry.ports.is_empty()
-            || !entry.obstacles.is_empty()
-            || scheduling::has_non_resource_needs(template.spec)
-        {
+        if !entry.ports.is_empty() || scheduling::has_non_resource_needs(template.spec) {
             return false;
         }
         if self.templates.iter().any(|(other, other_template)| {
@@ -97,14 +94,12 @@ impl<'r, 'a> CompetingPods<'r, 'a> {
         );
         let nodes = RunState::feasible_nodes(model, &decisions);
         // A drained node may become feasible once the controller's own pods have left it.
-        let mut eventually_feasible = nodes.clone();
-        for (decision, more) in &decisions {
-            if matches!(decision, Decision::Refused(refusal) if refusal.resolvable) {
-                eventually_feasible.union_with(more);
-            }
+        let reachable = scheduling::reachable_nodes(&decisions);
+        // A dead node is an obstacle for every pod, but its taint keeps most of them away.
+        if !entry.obstacles.iter().all(|obstacle| obstacle.nodes.is_disjoint(&reachable)) {
+            return false;
         }
-        let (elsewhere, drained) =
-            eventually_feasible.split(&model.nodes.iter().copied().collect());
+        let (elsewhere, drained) = reachable.split(&model.nodes.iter().copied().collect());
         if !elsewhere.is_empty() && !drained.is_empty() {
             return false;
         }

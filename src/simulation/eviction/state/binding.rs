@@ -171,7 +171,10 @@ impl<'a> RunState<'a> {
         nodes: &NodeSet,
     ) -> NodeSet {
         let controller = &model.controllers[self.replacements[index].controller];
-        if controller.ports.is_empty() && controller.obstacles.is_empty() {
+        let mut obstacles = controller.obstacles.iter();
+        if controller.ports.is_empty()
+            && obstacles.all(|obstacle| obstacle.nodes.is_disjoint(nodes))
+        {
             return NodeSet::default();
         }
         nodes.iter().filter(|node| self.crashes(model, index, *node)).collect()
