@@ -58,3 +58,61 @@ pub(crate) fn repair_of_devices(node: &str) -> Remedy {
     let step = format!("restart or repair the device plugin on {node}");
     Remedy { spare_node: Some(node.to_owned()), ..Remedy::repair(step) }
 }
+
+/// Returns the step for a pod of the workload `name`, if no object is to blame. Without a constraint,
+/// every node is closed.
+pub(crate) fn step(constraint: Option<&Constraint>, name: &str) -> String {
+    match constraint {
+        None
+        | Some(
+            Constraint::Resources(_) | Constraint::HostPort | Constraint::AntiAffinityOfOthers,
+        ) => {
+            format!("add or free a node that can run {name}")
+        }
+        Some(Constraint::Size(_)) => {
+            format!("lower the requests of {name}, or add a node that is large enough")
+        }
+        Some(Constraint::ResourcesAtVolume(_)) => {
+            format!("add or free a node that can use the volume of {name}, such as one in its zone")
+        }
+        Some(Constraint::Volume) => format!("give {name} a volume that an available node can use"),
+        Some(Constraint::Spread) => {
+            format!("loosen the spread of {name}, or add room where it has the fewest pods")
+        }
+        Some(Constraint::AntiAffinity) => {
+            format!("add a node, or make the anti-affinity of {name} preferred")
+        }
+        Some(Constraint::Taints) => {
+            format!("let {name} tolerate the taints of its nodes, or remove them")
+        }
+        Some(Constraint::NodeAffinity | Constraint::PodAffinity) => {
+            format!(
+                "add a node with the labels and taints that {name} accepts, or loosen those rules"
+            )
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_repair_on_a_node_names_a_spare_node() {
+        let lost = |installed| {
+            let (node, device) = ("n2".to_owned(), "gpu".to_owned());
+            Unplaced::LostDevices(LostDevices { node, device, offered: 0, installed })
+        };
+        let keys = ["a", "b", "c", "d"].map(str::to_owned).to_vec();
+        let tainted = Unplaced::Taints { keys, nodes: vec!["n2".to_owned()], is_permanent: true };
+        for (unplaced, expected, has_node) in [
+            (lost(0), "n2 offers no gpu any more", true),
+            (lost(8), "n2 offers 0 of its 8 gpu", true),
+            (tainted, "it does not tolerate the taint a, b and 2 more of n2", true),
+            (Unplaced::MissingLabel(Some("a=b".to_owned())), "no node has the label a=b", false),
+        ] {
+            assert_eq!(why(&unplaced), expected);
+            assert_eq!(remedy(&unplaced, "web").spare_node.is_some(), has_node, "{expected}");
+        }
+    }
+}

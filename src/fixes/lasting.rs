@@ -10,6 +10,7 @@ use crate::catalog::{models, operators, scalable};
 use crate::cluster::objects::{IntOrPercent, Node, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::finding::Remedy;
+use crate::document::unplaced;
 use crate::fixes::repair;
 use crate::gpustack::components::ComponentId;
 use crate::gpustack::install;
@@ -19,7 +20,7 @@ use crate::gpustack::values::ZONE_LABEL;
 use crate::kubernetes::autoscaling;
 use crate::kubernetes::disruption;
 use crate::kubernetes::health;
-use crate::kubernetes::scheduling::{self, Decision, NodeConstraints, Obstacle};
+use crate::kubernetes::scheduling::{self, Constraint, Decision, NodeConstraints};
 use crate::kubernetes::workloads::{self, WorkloadKey, desired_replicas, pod_template};
 use crate::simulation::rollout::Workload;
 
@@ -245,11 +246,13 @@ pub(crate) fn shared_port_step(snapshot: &Snapshot, key: &WorkloadKey) -> Option
 pub(crate) fn scheduling_step(
     context: FixContext<'_>,
     key: &WorkloadKey,
-    obstacle: Obstacle,
+    constraint: Option<&Constraint>,
 ) -> String {
     let name = &key.name;
-    let (Obstacle::Spread, Some(recommended)) = (obstacle, Recommended::find(context, key)) else {
-        return obstacle.describe_step(name);
+    let (Some(Constraint::Spread | Constraint::AntiAffinity), Some(recommended)) =
+        (constraint, Recommended::find(context, key))
+    else {
+        return unplaced::step(constraint, name);
     };
     if let Some(fix) = recommended::lowering_fix(context, key) {
         return fix.text;

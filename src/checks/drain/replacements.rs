@@ -17,7 +17,7 @@ use crate::fixes::{lasting, repair, unplaced};
 use crate::kubernetes::accelerators::is_accelerator;
 use crate::kubernetes::crash_loops;
 use crate::kubernetes::health;
-use crate::kubernetes::scheduling::{Constraint, NodeSet, Obstacle, Rejection, UnplacedPod};
+use crate::kubernetes::scheduling::{Constraint, NodeSet, Rejection, UnplacedPod};
 use crate::kubernetes::workloads::{self, Owner, WorkloadKey, stateful_set};
 use crate::simulation::eviction::ids::{ControllerId, ReplacementId, WorkloadId};
 use crate::simulation::eviction::model::{Controller, Workload};
@@ -429,15 +429,16 @@ pub(super) fn pending_issue(
     let mut insufficient = rejections.iter().flat_map(|rejection| &rejection.insufficient);
     let occupant =
         first_pending.and_then(|(end, position)| end.as_occupant(&trace.model, position));
-    let obstacle = match Obstacle::of(&rejections) {
-        Obstacle::Room | Obstacle::Size
-            if occupant.is_some_and(|pod| volumes::excludes_large_nodes(context, &pod)) =>
-        {
-            Obstacle::RoomAtVolume
-        }
-        obstacle => obstacle,
+    let lacks_resources = insufficient.clone().next().is_some();
+    let pinned = rejections.iter().any(Rejection::is_from_volume_plugin)
+        || lacks_resources
+            && !rejections.iter().any(Rejection::is_spread_skew)
+            && occupant.is_some_and(|pod| volumes::excludes_large_nodes(context, &pod));
+    let constraint = if pinned {
+        Some(Constraint::of_pinned(&rejections))
+    } else {
+        Constraint::deciding(&rejections)
     };
-    let pinned = matches!(obstacle, Obstacle::Volume | Obstacle::RoomAtVolume);
     let accelerator = !pinned && insufficient.any(|resource| is_accelerator(resource));
     let nodes = drained_nodes_label(trace);
     let after = losses::ready_range_after_uncordon(trace, index).least;
@@ -459,8 +460,8 @@ pub(super) fn pending_issue(
             context.drained_by.describe_wait_without_return(&context.drained_nodes())
         }
     };
-    // The cordon of the drained node is among the rejections, so rules may not be the obstacle.
-    let obstacle = if obstacle == Obstacle::Rules { Obstacle::Room } else { obstacle };
+    // The pod ran on the drained node, so a node like that one suits its selector and tolerations.
+    let obstacle = constraint.as_ref().filter(|own| **own > Constraint::NodeAffinity);
     let blamed = match first_pending {
         Some((end, position)) if !rejections.is_empty() => {
             blame(context, &entry.key, end, position)
@@ -531,11 +532,6 @@ pub(super) fn pending_issue(
     if rejections.iter().any(Rejection::is_existing_anti_affinity) {
         worker_label::explain_worker_anti_affinity(context, index, entry, &mut issue);
     }
-    let constraint = if pinned {
-        Some(Constraint::of_pinned(&rejections))
-    } else {
-        Constraint::deciding(&rejections)
-    };
     if let (Some(constraint), None) = (constraint, &issue.statement) {
         let mut why = blamed.map_or_else(|| constraint.describe("no other node"), |(why, _)| why);
         if frequency != Frequency::Always {

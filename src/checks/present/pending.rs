@@ -13,8 +13,8 @@ use crate::kubernetes::accelerators;
 use crate::kubernetes::health::Activity;
 use crate::kubernetes::patience;
 use crate::kubernetes::scheduling::{
-    self, Constraint, Decision, Diagnosis, IncomingPod, NodeConstraints, NodeSet, Obstacle,
-    Unplaced, UnplacedPod, offers_accelerators,
+    self, Constraint, Decision, Diagnosis, IncomingPod, NodeConstraints, NodeSet, Unplaced,
+    UnplacedPod, offers_accelerators,
 };
 use crate::kubernetes::{autoscaling, health, host_ports, surge, workloads};
 use crate::simulation::rollout::{Workload, daemon_set};
@@ -228,8 +228,8 @@ impl PendingPod<'_, '_, '_> {
             {
                 return Some(explanation);
             }
-            Diagnosis::Rule { constraint, obstacle, nodes } => {
-                (self.rule(&constraint, obstacle, &nodes), constraint == Constraint::Taints)
+            Diagnosis::Rule { constraint, nodes } => {
+                (self.rule(&constraint, &nodes), constraint == Constraint::Taints)
             }
         };
         if avoids_peers {
@@ -241,21 +241,21 @@ impl PendingPod<'_, '_, '_> {
         Some(Explanation::InTemplate(reason))
     }
 
-    fn rule(&self, constraint: &Constraint, obstacle: Obstacle, nodes: &[&Node]) -> Reason {
+    fn rule(&self, constraint: &Constraint, nodes: &[&Node]) -> Reason {
         let specific = match constraint {
             Constraint::HostPort => self.taken_port(nodes),
-            Constraint::Resources(names) => {
+            Constraint::Size(names) | Constraint::Resources(names) => {
                 self.full_node_of_daemon(names).or_else(|| self.full_zone_of_disk(names))
             }
-            Constraint::AntiAffinity => Some(Reason {
-                why: constraint.describe("no node"),
-                step: format!("add a node, or make the anti-affinity of {} preferred", self.name()),
-            }),
             _ => None,
         };
         specific.unwrap_or_else(|| Reason {
             why: constraint.describe("no node"),
-            step: lasting::scheduling_step(self.state.facts.fixes(), &self.state.key, obstacle),
+            step: lasting::scheduling_step(
+                self.state.facts.fixes(),
+                &self.state.key,
+                Some(constraint),
+            ),
         })
     }
 
@@ -279,7 +279,7 @@ impl PendingPod<'_, '_, '_> {
             },
             None => Reason {
                 why: format!("no node can use the disk of claim {claim}"),
-                step: Obstacle::Volume.describe_step(self.name()),
+                step: unplaced::step(Some(&Constraint::Volume), self.name()),
             },
         }
     }

@@ -31,7 +31,7 @@ impl Assessment<'_> {
         }
         // A DaemonSet's pod needs room on its own node.
         let waiting = results.filter(|(rollout, result)| {
-            matches!(result.worst.stall, Some(Stall::NoNode { .. }))
+            matches!(result.worst.stall, Some(Stall::NoNode(_)))
                 && !matches!(rollout.workload, Workload::DaemonSet(_))
         });
         let pending = waiting.map(|(rollout, _)| {

@@ -18,12 +18,12 @@ use crate::fixes::{Blocker, Cost, Fix, FixContext, lasting, recommended, repair}
 use crate::gpustack::values::Field;
 use crate::gpustack::{install, values};
 use crate::kubernetes::new_pod::Stage;
-use crate::kubernetes::scheduling::{BrokenSpread, Constraint, Obstacle};
+use crate::kubernetes::scheduling::{BrokenSpread, Constraint};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::{admission, health};
 use crate::simulation::frequency::Frequency;
 use crate::simulation::quota_needs::{self, Demand};
-use crate::simulation::rollout::{Predicted, Rollout, Stall, Strategy, Workload};
+use crate::simulation::rollout::{NoNode, Predicted, Rollout, Stall, Strategy, Workload};
 
 use super::Assessment;
 use super::search::{self, PatchedRollout};
@@ -134,21 +134,18 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
         matches!(snapshot.services.get(namespace, &service.name), Ok(None))
     };
     match stall {
-        Stall::NoNode { .. } if let Some(claim) = claims.find(is_deleted) => format!(
+        Stall::NoNode(_) if let Some(claim) = claims.find(is_deleted) => format!(
             "save the data of claim {claim} or retain its volume, because only its pod keeps it. Then create it again"
         ),
-        Stall::NoNode { constraint: Some(Constraint::AntiAffinity), .. } => {
-            "add a node, or make its anti-affinity preferred".to_owned()
-        }
-        Stall::NoNode { obstacle: Obstacle::Room, .. } if let Some(pod) = orphan_of(snapshot, workload) => {
+        Stall::NoNode(NoNode { constraint: Some(Constraint::Resources(_) | Constraint::HostPort | Constraint::AntiAffinityOfOthers), .. })
+            if let Some(pod) = orphan_of(snapshot, workload) =>
+        {
             format!("delete the pods that no workload owns, such as {pod}, which hold the room that it needs")
         }
-        Stall::NoNode { obstacle: Obstacle::Room, .. } => {
-            "add a node or free room on one, or let the new pods ask for less".to_owned()
-        }
-        Stall::NoNode { obstacle, .. } => {
+        Stall::NoNode(NoNode { constraint, .. }) => {
             let installations = install::find(snapshot, None, None);
-            scheduling_step(FixContext::new(snapshot, installations.single()), &workload.key(), *obstacle)
+            let context = FixContext::new(snapshot, installations.single());
+            scheduling_step(context, &workload.key(), constraint.as_ref())
         }
         Stall::HostPort { .. } if let Some(step) = shared_port_step(snapshot, &workload.key()) => step,
         Stall::HostPort { .. } => {
@@ -380,7 +377,7 @@ impl Assessment<'_> {
             (Some(_), Stall::NotRunning(_)) => {
                 "add what is missing to the change, or create it first".to_owned()
             }
-            (_, Stall::NoNode { old_pods_block: true, .. } | Stall::Quota { .. })
+            (_, Stall::NoNode(NoNode { old_pods_block: true, .. }) | Stall::Quota { .. })
                 if search::is_second_cluster(rollout) =>
             {
                 "add room for a second cluster. No field avoids that without an outage: with \
@@ -582,16 +579,16 @@ pub(crate) fn advice_for_cause(
             }
             lasting::for_host_port(context, &key).map(Advice::from)
         }
-        Stall::NoNode { obstacle: Obstacle::Taints, waits_for, .. }
+        Stall::NoNode(NoNode { constraint: Some(Constraint::Taints), waits_for, .. })
             if waits_for.is_empty()
                 && let Some(fix) = recommended::fix(context, &key, Field::Tolerations) =>
         {
             Some(fix.into())
         }
-        Stall::NoNode { blamed: Some(blamed), waits_for, .. } if waits_for.is_empty() => {
+        Stall::NoNode(NoNode { blamed: Some(blamed), waits_for, .. }) if waits_for.is_empty() => {
             Some(unplaced::remedy(blamed, &key.name).into())
         }
-        Stall::NoNode { waits_for, .. } => {
+        Stall::NoNode(NoNode { waits_for, .. }) => {
             let nodes = waits_for.iter().filter_map(|name| snapshot.nodes.find("", name));
             let nodes: Vec<_> = nodes.filter(|node| repair::can_return(snapshot, node)).collect();
             repair::return_of_nodes(snapshot, &nodes, kubectl).map(Advice::from)

@@ -59,7 +59,9 @@ use crate::kubernetes::scheduling::Placement;
 use crate::kubernetes::startup;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::frequency::Frequency;
-use crate::simulation::rollout::{GroupSet, Predicted, Rollout, Simulator, Stall, Step, Strategy};
+use crate::simulation::rollout::{
+    GroupSet, NoNode, Predicted, Rollout, Simulator, Stall, Step, Strategy,
+};
 use std::mem::take;
 
 use super::impact::conclusion::{Conclusion, keep_worst_per_object};
@@ -424,7 +426,9 @@ impl<'a> Assessment<'a> {
 
     /// A rollout that needs a node which is joining probably only waits.
     fn soften_for_joining_node(&self, predicted: &Predicted, mut stall: Finding) -> Finding {
-        let Some(Stall::NoNode { waits_for, .. }) = &predicted.worst.stall else { return stall };
+        let Some(Stall::NoNode(NoNode { waits_for, .. })) = &predicted.worst.stall else {
+            return stall;
+        };
         let mut nodes = waits_for.iter().filter_map(|name| self.snapshot.nodes.find("", name));
         let Some(node) = nodes.find(|node| health::is_joining(self.snapshot, node)) else {
             return stall;
@@ -441,7 +445,7 @@ impl<'a> Assessment<'a> {
             && rollout.key().kind != WorkloadKind::DaemonSet
             && predicted.stalls == Frequency::Sometimes
             && predicted.goes_down != Frequency::Always
-            && matches!(predicted.worst.stall, Some(Stall::HostPort { .. } | Stall::NoNode { .. }))
+            && matches!(predicted.worst.stall, Some(Stall::HostPort { .. } | Stall::NoNode(_)))
     }
 
     fn check_requests(&mut self, rollout: &Rollout, predicted: &Predicted) {

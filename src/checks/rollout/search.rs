@@ -78,8 +78,9 @@ pub(crate) fn find_fixes_for_stalls(
         for patch in candidate_patches(&rollouts[index], &results[index]) {
             let Some(rollout) = patch.apply(&rollouts[index]) else { continue };
             let previous = std::mem::replace(&mut patched[index], rollout);
-            let next = simulator.predict(&patched).rollouts;
-            if next[index].stalls == Frequency::Never && !harms_others(&results, &next) {
+            if let Some(next) = simulator.predict_unless_stalled(&patched, index)
+                && !harms_others(&results, &next)
+            {
                 results = next;
                 patches.insert(index, patch);
                 break;
@@ -112,8 +113,8 @@ pub(crate) fn try_patch(
     }
     let mut patched = rollouts.to_vec();
     patched[index] = patch.apply(rollout)?;
-    let result = simulator.predict(&patched).rollouts.into_iter().nth(index)?;
-    (result.stalls == Frequency::Never).then_some(PatchedRollout { patch, result })
+    let result = simulator.predict_unless_stalled(&patched, index)?.swap_remove(index);
+    Some(PatchedRollout { patch, result })
 }
 
 /// Returns the result of [`Patch::SpreadByRevision`], if that rollout finishes evenly spread.

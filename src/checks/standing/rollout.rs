@@ -18,11 +18,11 @@ use crate::fixes::recommended::{self, Recommended};
 use crate::fixes::strategy::{self, Patch};
 use crate::gpustack::components::{ComponentId, LossImpact};
 use crate::gpustack::values::Field;
-use crate::kubernetes::scheduling::{Constraint, Obstacle};
+use crate::kubernetes::scheduling::Constraint;
 use crate::kubernetes::workloads::{WorkloadKey, is_oversized, replica_set};
 use crate::kubernetes::{health, host_ports, surge};
 use crate::simulation::frequency::Frequency;
-use crate::simulation::rollout::{self, Predicted, Rollout, Simulator, Stall};
+use crate::simulation::rollout::{self, NoNode, Predicted, Rollout, Simulator, Stall};
 
 use super::facts::{ClusterFacts, WorkloadFacts};
 use super::{new_remedy, spread, workload_finding};
@@ -81,7 +81,7 @@ fn predict_one(
         unknown.filter(|_| has_ports && surges && is_deployment && predicted.replicas > 0);
     let stall = predicted.worst.stall.clone().filter(|stall| match stall {
         Stall::HostPort { .. } => ports_unknown.is_none(),
-        Stall::NoNode { old_pods_block, .. } => {
+        Stall::NoNode(NoNode { old_pods_block, .. }) => {
             *old_pods_block || facts.snapshot.nodes.all().is_ok()
         }
         _ => true,
@@ -301,16 +301,10 @@ pub(crate) fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                 else {
                     continue;
                 };
-                let stall = Stall::NoNode {
-                    refusals: BTreeMap::new(),
-                    old_pods_block: true,
-                    obstacle: Obstacle::Room,
-                    constraint: workload
-                        .filter(|own| allows_one_replica_per_node(own))
-                        .map(|_| Constraint::AntiAffinity),
-                    waits_for: Vec::new(),
-                    blamed: None,
-                };
+                let is_apart = workload.is_some_and(allows_one_replica_per_node);
+                let constraint = is_apart.then_some(Constraint::AntiAffinity);
+                let stall =
+                    Stall::NoNode(NoNode { old_pods_block: true, constraint, ..NoNode::default() });
                 let remedy = patch_remedy(facts, &next.rollout.workload, Patch::StopFirst(1), None);
                 stall_finding(Code::RolloutStalls, key, next, &stall)
                     .with_fact(why)

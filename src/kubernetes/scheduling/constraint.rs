@@ -9,6 +9,8 @@ use super::{inter_pod_affinity, node_affinity, node_ports, taint_toleration, top
 pub(crate) enum Constraint {
     Taints,
     NodeAffinity,
+    /// The names of the resources of which the pod requests more than a node has.
+    Size(String),
     HostPort,
     /// The names of the resources that are short.
     Resources(String),
@@ -41,6 +43,9 @@ impl Constraint {
         Some(match rejection.plugin {
             _ if rejection.is_existing_anti_affinity() => Self::AntiAffinityOfOthers,
             _ if rejection.is_from_volume_plugin() => Self::Volume,
+            _ if !rejection.insufficient.is_empty() && !rejection.resolvable => {
+                Self::Size(describe_resources(&rejection.insufficient))
+            }
             _ if !rejection.insufficient.is_empty() => {
                 Self::Resources(describe_resources(&rejection.insufficient))
             }
@@ -60,7 +65,9 @@ impl Constraint {
             Self::Taints => format!("it tolerates the taints of {no_node}"),
             Self::NodeAffinity => format!("its node selector or affinity leaves {no_node} for it"),
             Self::HostPort => format!("{no_node} has its host port free"),
-            Self::Resources(names) => format!("{no_node} that suits it has enough free {names}"),
+            Self::Size(names) | Self::Resources(names) => {
+                format!("{no_node} that suits it has enough free {names}")
+            }
             Self::Volume => format!("{no_node} can use its volume"),
             Self::ResourcesAtVolume(names) => {
                 format!("{no_node} that can use its volume has enough free {names}")

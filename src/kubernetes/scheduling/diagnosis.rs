@@ -12,7 +12,7 @@ use crate::kubernetes::{control_plane, health, selectors};
 
 use super::scores::HOSTNAME;
 use super::{
-    Constraint, Decision, IncomingPod, NodeConstraints, NodeSet, Obstacle, Placement, Rejection,
+    Constraint, Decision, IncomingPod, NodeConstraints, NodeSet, Placement, Rejection,
     blocking_taint, decide_all, decide_on_node, requests,
 };
 
@@ -49,7 +49,6 @@ pub(crate) enum Diagnosis<'a> {
     /// These nodes were meant for the pod, and no single object is to blame.
     Rule {
         constraint: Constraint,
-        obstacle: Obstacle,
         nodes: Vec<&'a Node>,
     },
 }
@@ -156,7 +155,7 @@ impl<'q> UnplacedPod<'q, '_> {
         let blamed = match constraint {
             Constraint::Taints => self.taints(&refusals),
             // An idle accelerator behind a taint is nearer than a new one.
-            Constraint::Resources(_) if !devices.is_empty() => {
+            Constraint::Size(_) | Constraint::Resources(_) if !devices.is_empty() => {
                 let is_permanent =
                     |it: &Unplaced| matches!(it, Unplaced::Taints { is_permanent: true, .. });
                 self.lost_devices(&refusals).or_else(|| self.taints(&refusals).filter(is_permanent))
@@ -165,7 +164,6 @@ impl<'q> UnplacedPod<'q, '_> {
         };
         let diagnosis = blamed.map(Diagnosis::Object).unwrap_or_else(|| Diagnosis::Rule {
             constraint,
-            obstacle: Obstacle::of(&rejections),
             nodes: refusals.iter().map(|(id, _)| self.node(*id)).collect(),
         });
         Some((diagnosis, avoids_peers))

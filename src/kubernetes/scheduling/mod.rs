@@ -77,7 +77,6 @@ pub use self::node_set::NodeSet;
 pub use self::node_state::{IncomingPod, NodeState, Occupant};
 pub use self::placement::Placement;
 pub use self::prepared::PreparedPod;
-pub(crate) use self::rejection::Obstacle;
 pub use self::rejection::{FilterPlugin, Rejection, Undecided};
 pub use self::resources_fit::requests;
 pub use self::scores::ScoringInputs;
@@ -237,6 +236,23 @@ pub(crate) fn is_rejected_locally(
     node: NodeId,
 ) -> bool {
     matches!(NodeLocalFilters::new(placement, pod).run(placement.node(node)), Decision::Refused(_))
+}
+
+/// Returns whether every node rejects a pod, whatever the other nodes run.
+pub(crate) fn is_rejected_everywhere(placement: &Placement<'_>, pod: &PreparedPod<'_>) -> bool {
+    external_scheduler_decision(pod.incoming.spec).is_none()
+        && NodeLocalFilters::new(placement, pod).passing_results().is_empty()
+}
+
+/// Returns the nodes that take a pod, may take it, or would once other pods have left them.
+pub(crate) fn reachable_nodes(decisions: &Decisions) -> NodeSet {
+    let mut nodes = NodeSet::default();
+    for (decision, more) in decisions {
+        if !matches!(decision, Decision::Refused(refusal) if !refusal.resolvable) {
+            nodes.union_with(more);
+        }
+    }
+    nodes
 }
 
 /// Like [`decide_all`], for a [`PreparedPod`].

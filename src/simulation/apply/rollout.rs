@@ -139,7 +139,7 @@ pub(super) fn run_assumed(
     let before = snapshot.clone();
     let failed = run(snapshot, rollouts, seed);
     let lacks_node =
-        |failed: &FailedRollout| matches!(failed.cause, FailureCause::Stalls(Stall::NoNode { .. }));
+        |failed: &FailedRollout| matches!(failed.cause, FailureCause::Stalls(Stall::NoNode(_)));
     if failed.is_empty() || !failed.iter().all(lacks_node) {
         return failed;
     }

@@ -19,13 +19,14 @@ mod group_updates;
 mod model;
 mod plan;
 pub(crate) mod revision;
+mod rivals;
 mod run;
 mod scheduler;
 mod simulator;
 mod stall;
 
 use std::collections::BTreeSet;
-use std::ops::{Range, RangeInclusive};
+use std::ops::RangeInclusive;
 
 use crate::cluster::objects::Pod;
 use crate::document::gap::Gap;
@@ -44,11 +45,11 @@ pub(crate) use plan::{
 };
 pub(crate) use run::likely_seed;
 pub(crate) use simulator::Simulator;
-pub(crate) use stall::Stall;
+pub(crate) use stall::{NoNode, Stall};
 
 use model::{GroupModel, RolloutModel};
 use plan::Plan;
-use run::{Endpoints, GroupRun};
+use run::{Endpoints, GroupRun, SEEDS_PER_CYCLE};
 
 /// Budget of a contended rollout on many nodes, in runs times pods times nodes.
 const MAX_PLACEMENTS: usize = 100_000;
@@ -114,6 +115,7 @@ pub(crate) struct Predicted {
 /// The result of one rollout in one run.
 #[derive(Clone, Debug)]
 pub(crate) struct RunResult {
+    seed: usize,
     pub stall: Option<Stall>,
     /// The port conflict of a new pod that crash-loops, although the rollout may go on.
     crash_loop: Option<Stall>,
@@ -192,49 +194,31 @@ impl RunSummary {
 impl<'a> Simulator<'a> {
     /// Simulates rollouts that start together, often enough to tell certain from possible results.
     pub(crate) fn predict(&self, rollouts: &[Rollout]) -> Prediction<'a> {
+        self.predict_until(rollouts, |_| false)
+    }
+
+    /// Returns the results of some rollouts, unless the one at `index` may stall. This is quicker than
+    /// [`Self::predict`] if it does.
+    pub(crate) fn predict_unless_stalled(
+        &self,
+        rollouts: &[Rollout],
+        index: usize,
+    ) -> Option<Vec<Predicted>> {
+        let results =
+            self.predict_until(rollouts, |run| run.results[index].stall.is_some()).rollouts;
+        (results.get(index)?.stalls == Frequency::Never).then_some(results)
+    }
+
+    /// Simulates until the runs suffice, or until `settles` accepts one.
+    fn predict_until(
+        &self,
+        rollouts: &[Rollout],
+        settles: impl Fn(&RunSummary) -> bool,
+    ) -> Prediction<'a> {
         let plans = self.plans(rollouts);
         let model = GroupModel::new(self, &plans);
-        let is_small = self.has_few_usable_nodes(&plans);
-        let is_roomy = model.is_roomy();
-        let (min_runs, max_runs) = match (is_small, is_roomy) {
-            (true, true) => (6, 6),
-            (true, false) => (16, 96),
-            (false, true) => (1, 1),
-            // Rollouts that compete can stall in a rare order, however many nodes there are.
-            (false, false) if plans.len() > 1 => (4, 96),
-            (false, false) => (
-                4,
-                (MAX_PLACEMENTS / (model.pods.len() * self.placement.node_count()).max(1))
-                    .clamp(12, 96),
-            ),
-        };
-        let max_runs = max_runs.min((MAX_SIMULATED_PODS / model.pods.len().max(1)).max(4));
-        let max_runs = self.run_limit.map_or(max_runs, |limit| max_runs.min(limit));
-        let simulate = |seeds: Range<usize>| {
-            let (seeds, fork) = (Vec::from_iter(seeds), || GroupModel::new(self, &plans));
-            match model.pods.len() > LARGE_ROLLOUT {
-                true => parallel::map(&seeds, &model, fork, |it, seed| RunSummary::new(it, *seed)),
-                false => Vec::from_iter(seeds.iter().map(|seed| RunSummary::new(&model, *seed))),
-            }
-        };
-        let min_runs = min_runs.min(max_runs);
-        // Pods that cannot affect each other have no rare order, unless one of them has to wait.
-        let replaces_one_pod = model.pods.len() <= 2 && model.has_few_choices();
-        let is_simple = is_small && (model.is_node_local() || is_roomy && replaces_one_pod);
-        let mut runs = simulate(0..if is_simple { RUNS_OF_SIMPLE_ROLLOUT } else { min_runs });
-        if runs.iter().any(|run| run.contended || !run.ends_like(&runs[0])) {
-            runs.extend(simulate(runs.len()..min_runs));
-        }
-        // Constraints between pods call for more runs. A large cluster gets them only if a pod waits.
-        let mut templates = plans.iter().flat_map(Plan::parts).map(|plan| &plan.template.spec);
-        let may_vary = plans.len() > 1
-            || is_small && templates.any(|it| depends_on_other_pods(it))
-            || runs.iter().any(|run| run.contended);
-        let is_settled =
-            is_small && model.has_few_choices() && runs.iter().all(|run| run.ends_like(&runs[0]));
-        if may_vary && !is_settled {
-            runs.extend(simulate(runs.len()..max_runs));
-        }
+        let runs = self.sample_runs(&plans, &model, &settles);
+        let is_wanted = !runs.iter().any(settles);
         let is_contended = runs.iter().any(|run| run.contended);
         let mut results = vec![Vec::new(); plans.len()];
         let (mut endpoints, mut gaps) = (Vec::new(), BTreeSet::new());
@@ -255,12 +239,85 @@ impl<'a> Simulator<'a> {
         let mut rollouts: Vec<Predicted> =
             plans.iter().zip(results).filter_map(summarize).collect();
         for (index, predicted) in rollouts.iter_mut().enumerate() {
+            // Only the worst run is shown, so only its Pending pod gets a diagnosis.
+            if is_wanted && matches!(predicted.worst.stall, Some(Stall::NoNode(_))) {
+                predicted.worst.stall =
+                    GroupRun::simulate(&model, predicted.worst.seed).explain(index);
+            }
             // All sampled runs may have returned the pods to their nodes.
             if !predicted.moves && predicted.stalls == Frequency::Never {
                 predicted.moves = model.fits_elsewhere(index);
             }
         }
         Prediction { outages: outages.collect(), rollouts, gaps, is_contended }
+    }
+
+    fn sample_runs<'m>(
+        &'m self,
+        plans: &'m [Plan<'m>],
+        model: &GroupModel<'m>,
+        settles: impl Fn(&RunSummary) -> bool,
+    ) -> Vec<RunSummary> {
+        let is_small = self.has_few_usable_nodes(plans);
+        let (has_room, has_doubts) = (model.is_roomy(), model.has_doubts());
+        let is_roomy = has_room && !has_doubts;
+        let (min_runs, max_runs) = match (is_small, is_roomy) {
+            // The choices of the scheduler do not matter, and so only the luck of a run does.
+            _ if !is_roomy && (has_room || model.is_hopeless(plans)) => {
+                let runs = if is_small { SEEDS_PER_CYCLE } else { RUNS_OF_SIMPLE_ROLLOUT };
+                (runs, runs)
+            }
+            (true, true) => (6, 6),
+            (true, false) => (16, 96),
+            (false, true) => (1, 1),
+            // Rollouts that compete can stall in a rare order, however many nodes there are.
+            (false, false) if plans.len() > 1 => (4, 96),
+            (false, false) => (
+                4,
+                (MAX_PLACEMENTS / (model.pods.len() * self.placement.node_count()).max(1))
+                    .clamp(12, 96),
+            ),
+        };
+        let max_runs = max_runs.min((MAX_SIMULATED_PODS / model.pods.len().max(1)).max(4));
+        let max_runs = self.run_limit.map_or(max_runs, |limit| max_runs.min(limit));
+        let simulate_until = |runs: &mut Vec<RunSummary>, count: usize| {
+            if model.pods.len() > LARGE_ROLLOUT && !runs.iter().any(&settles) {
+                let seeds: Vec<usize> = (runs.len()..count).collect();
+                let fork = || GroupModel::new(self, plans);
+                runs.extend(parallel::map(&seeds, model, fork, |own, seed| {
+                    RunSummary::new(own, *seed)
+                }));
+            }
+            while runs.len() < count && !runs.iter().any(&settles) {
+                runs.push(RunSummary::new(model, runs.len()));
+            }
+        };
+        let min_runs = min_runs.min(max_runs);
+        // Pods that cannot affect each other have no rare order, unless one of them has to wait.
+        let replaces_one_pod = model.pods.len() <= 2 && model.has_few_choices();
+        let is_simple = is_small && (model.is_node_local() || is_roomy && replaces_one_pod);
+        let mut runs = Vec::new();
+        simulate_until(&mut runs, if is_simple { RUNS_OF_SIMPLE_ROLLOUT } else { min_runs });
+        if runs.iter().any(|run| run.contended || !run.ends_like(&runs[0])) {
+            simulate_until(&mut runs, min_runs);
+        }
+        // Constraints between pods call for more runs. A large cluster gets them only if a pod waits.
+        let mut templates = plans.iter().flat_map(Plan::parts).map(|plan| &plan.template.spec);
+        let may_vary = plans.len() > 1
+            || is_small && templates.any(|it| depends_on_other_pods(it))
+            || runs.iter().any(|run| run.contended);
+        let is_settled =
+            is_small && model.has_few_choices() && runs.iter().all(|run| run.ends_like(&runs[0]));
+        if may_vary && !is_settled {
+            // In a large cluster, more runs look for a rare stall. One that is known needs no search.
+            let has_stalled = runs.iter().any(|run| run.results[0].stall.is_some());
+            let is_known = !is_small && plans.len() == 1 && has_stalled;
+            simulate_until(
+                &mut runs,
+                if is_known { max_runs.min(SEEDS_PER_CYCLE) } else { max_runs },
+            );
+        }
+        runs
     }
 
     fn has_few_usable_nodes(&self, plans: &[Plan<'_>]) -> bool {
@@ -297,6 +354,7 @@ impl<'a> Simulator<'a> {
         !rollout.workload.is_paused()
             && !rollout.workload.metadata().is_terminating()
             && model.rollouts.iter().all(is_healthy)
+            && !model.has_doubts()
             && model.is_roomy()
     }
 
@@ -312,6 +370,9 @@ impl<'a> Simulator<'a> {
         let run = GroupRun::simulate(&model, seed);
         let results = (0..plans.len()).map(|index| {
             let mut result = run.result(index);
+            if matches!(result.stall, Some(Stall::NoNode(_))) {
+                result.stall = run.explain(index);
+            }
             result.stall = result.stall.or_else(|| run.doubted_node(index));
             (result, run.final_pods(index))
         });

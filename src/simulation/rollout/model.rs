@@ -1,6 +1,6 @@
 //! The static input of all runs of some rollouts: the pods that take part.
 
-use std::cell::RefCell;
+use std::cell::{LazyCell, RefCell};
 use std::collections::BTreeSet;
 use std::ops::Range;
 use std::rc::Rc;
@@ -20,14 +20,14 @@ use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::new_pod::{Admission, Prospects, Stage};
 use crate::kubernetes::pod_admission::quota::{Quota, QuotaUsage};
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeSet, Placement, PreparedPod};
-use crate::kubernetes::{node_plugins, probes, runnability, startup};
+use crate::kubernetes::{node_plugins, preemption, probes, runnability, startup};
 use crate::simulation::apply::admission::{TerminationBlocker, termination_blocker};
 use crate::simulation::health::WorkloadPods;
 use crate::simulation::health::will_start;
 
 use super::admission::{Interception, counts};
 use super::plan::{MAX_REPLICAS, Plan, Strategy, Workload};
-use super::{daemon_set, revision};
+use super::{daemon_set, revision, rivals};
 
 /// Some rollouts and all pods that they affect.
 pub(super) struct GroupModel<'a> {
@@ -124,12 +124,19 @@ impl<'a> GroupModel<'a> {
         for plan in plans {
             model.add_rollout(plan, &own);
         }
-        for pod in simulator.rivals_of(plans, &own) {
+        for pod in rivals::find(&simulator.pending, &simulator.placement, plans, &own) {
             let rival = model.pod_model(pod, None, &own);
-            let prepared = Some(Rc::new(PreparedPod::new(&IncomingPod::from_pod(pod))));
+            let prepared = Some(model.prepare_pending(pod));
             model.pods.push(PodModel { prepared, ..rival });
         }
         model
+    }
+
+    /// Prepares an existing pod without a node. Its siblings come in a row, and share their cache.
+    fn prepare_pending(&self, pod: &'a Pod) -> Rc<PreparedPod<'a>> {
+        let previous = self.pods.last().and_then(|previous| previous.prepared.as_deref());
+        let prepared = PreparedPod::new(&IncomingPod::from_pod(pod));
+        Rc::new(prepared.sharing_cache_with(previous.into_iter()))
     }
 
     pub(super) fn snapshot(&self) -> &'a Snapshot {
@@ -179,10 +186,7 @@ impl<'a> GroupModel<'a> {
                 is_starting: is_starting(pod),
                 exclusive_claims: written_by(pod),
                 pinned: target.and_then(|node| placement.node_id(node)),
-                prepared: pod
-                    .node()
-                    .is_none()
-                    .then(|| Rc::new(PreparedPod::new(&IncomingPod::from_pod(pod)))),
+                prepared: pod.node().is_none().then(|| self.prepare_pending(pod)),
                 ..self.pod_model(pod, Some(index), own)
             });
         }
@@ -366,24 +370,51 @@ impl<'a> GroupModel<'a> {
     pub(super) fn is_roomy(&self) -> bool {
         let unplaced = self.pods.iter().filter(|pod| pod.prepared.is_some()).count();
         self.rollouts.iter().all(|rollout| {
-            rollout.starts.iter().all(|start| start.ports.is_empty() && start.obstacles.is_empty())
-                && rollout.doubt.is_none()
-                && self.pods[rollout.old.start..rollout.new.end]
-                    .iter()
-                    .all(|pod| pod.is_starting.is_some())
+            let mut parts = rollout.plan.parts().iter().zip(&rollout.starts);
+            parts.all(|(part, start)| self.starts_anywhere(&part.template, start))
                 && self.pods[rollout.old.clone()]
                     .iter()
                     .all(|pod| pod.termination_blocker.is_none())
-                && !rollout
-                    .plan
-                    .parts()
-                    .iter()
-                    .any(|part| scheduling::depends_on_other_pods(&part.template.spec))
                 && rollout.webhooks.iter().all(|call| {
                     self.is_unaffected(call.backend)
                         && self.simulator.backends[call.backend].failure.is_none()
                 })
                 && self.pods[rollout.new.clone()].iter().all(|pod| self.has_room(pod, unplaced))
+        })
+    }
+
+    /// Returns whether it is open if some pod becomes Ready, so that the best and the worst run differ.
+    pub(super) fn has_doubts(&self) -> bool {
+        self.rollouts.iter().any(|rollout| rollout.doubt.is_some())
+            || self.pods.iter().any(|pod| pod.is_starting.is_none())
+    }
+
+    /// Returns whether the pods of a template start alike on each node that can take them.
+    fn starts_anywhere(&self, template: &Pod, start: &StartConditions) -> bool {
+        if !start.ports.is_empty() || scheduling::depends_on_other_pods(&template.spec) {
+            return false;
+        }
+        // A dead node is an obstacle for every pod, but its taint keeps most of them away.
+        let reachable = LazyCell::new(|| {
+            let incoming = IncomingPod::from_pod(template);
+            scheduling::reachable_nodes(&scheduling::decide_all(
+                &self.simulator.placement,
+                &incoming,
+            ))
+        });
+        start.obstacles.iter().all(|obstacle| obstacle.nodes.is_disjoint(&reachable))
+    }
+
+    /// Returns whether no pod gets a node, even when all old ones are gone.
+    pub(super) fn is_hopeless(&self, plans: &[Plan<'_>]) -> bool {
+        let placement = &self.simulator.placement;
+        let vacated = LazyCell::new(|| rivals::without_pods_of(placement, plans).0);
+        self.pods.iter().all(|pod| {
+            pod.prepared.as_ref().is_none_or(|prepared| {
+                scheduling::is_rejected_everywhere(placement, prepared)
+                    && scheduling::is_rejected_everywhere(&vacated, prepared)
+                    && preemption::pod_priority(&pod.pod.spec) <= self.simulator.lowest_priority()
+            })
         })
     }
 

@@ -23,7 +23,7 @@ const STOP_SECONDS: u64 = 2;
 const MAX_INTERLEAVED: usize = 24;
 
 /// Number of consecutive seeds that cover every [`Luck`].
-const SEEDS_PER_CYCLE: usize = 8;
+pub(super) const SEEDS_PER_CYCLE: usize = 8;
 
 /// Returns the seed of the `index`th run in which the scheduler picks a node with the best score.
 pub(crate) fn likely_seed(index: usize) -> usize {
@@ -91,6 +91,7 @@ pub(super) struct Endpoints {
 
 pub(super) struct GroupRun<'a> {
     pub model: &'a GroupModel<'a>,
+    seed: usize,
     pub rng: Rng,
     pub luck: Luck,
     pub placement: Placement<'a>,
@@ -169,6 +170,7 @@ impl<'a> GroupRun<'a> {
 
         let mut run = Self {
             model,
+            seed,
             luck,
             placement: simulator.placement.clone(),
             transient: (0..pods.len()).filter(|pod| pods[*pod].phase.is_transient()).collect(),
@@ -463,6 +465,7 @@ impl<'a> GroupRun<'a> {
         let broken = spreads.then(|| scheduling::first_broken_spread(&self.placement, &template));
         let timeline = &self.timelines[index];
         RunResult {
+            seed: self.seed,
             stall,
             crash_loop: self.crash_loops[index].clone(),
             lowest: timeline.iter().map(|step| step.ready).min().unwrap_or(0),

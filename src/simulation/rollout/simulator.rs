@@ -1,6 +1,5 @@
 //! The cluster in which rollouts are simulated: its placed pods, and the Services that the API server calls.
 
-use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 use foldhash::HashMap;
@@ -17,14 +16,12 @@ use crate::kubernetes::health::{self, PodFault};
 use crate::kubernetes::preemption;
 use crate::kubernetes::scheduling::{self, IncomingPod, NodeConstraints, Placement};
 use crate::kubernetes::webhook_failures::{self, CallFailure};
-use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
+use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::apply::admission::{TerminationBlocker, termination_blocker};
 
 use super::daemon_set;
-use super::plan::{Plan, Rollout, Workload};
-
-/// Largest number of other workloads' Pending pods that compete for room.
-const MAX_RIVALS: usize = 200;
+use super::plan::{Rollout, Workload};
+use super::rivals::{self, PendingGroup};
 
 /// A cluster in which rollouts are simulated.
 #[derive(Debug)]
@@ -39,7 +36,7 @@ pub(crate) struct Simulator<'a> {
     /// Terminating pods that no longer count.
     pub(super) leaving: Vec<&'a Pod>,
     /// Pods that wait for a node, and so may take the room that a rollout frees.
-    pub(super) pending: Vec<&'a Pod>,
+    pub(super) pending: Vec<PendingGroup<'a>>,
     /// Whether only room counts: nodes, ports, volumes and quotas.
     pub(super) room_only: bool,
     lowest_priority: OnceLock<i64>,
@@ -79,10 +76,7 @@ impl<'a> Simulator<'a> {
                 simulator.unread_webhooks.extend(missing.map(|missing| (webhook, missing)));
             }
         }
-        let waiting = snapshot.pods.loaded().filter(|pod| pod.node().is_none());
-        let waiting =
-            waiting.filter(|pod| replica_set::is_active(pod) && !scheduling::is_gated(&pod.spec));
-        simulator.pending = waiting.take(MAX_RIVALS).collect();
+        simulator.pending = rivals::pending_groups(&simulator.placement);
         simulator
     }
 
@@ -110,37 +104,6 @@ impl<'a> Simulator<'a> {
             room_only: true,
             lowest_priority,
         }
-    }
-
-    /// Returns the Pending pods of other workloads that may get a node during some rollouts. Only the
-    /// pods of those rollouts, which are `own`, give up any room.
-    pub(super) fn rivals_of(
-        &self,
-        plans: &[Plan<'_>],
-        own: &BTreeSet<(&str, &str)>,
-    ) -> Vec<&'a Pod> {
-        let mut rivals: Vec<&Pod> = self.pending.clone();
-        rivals.retain(|pod| !own.contains(&pod.key()));
-        if rivals.is_empty() {
-            return rivals;
-        }
-        let mut vacated = self.placement.clone();
-        for pod in plans.iter().flat_map(Plan::existing_pods) {
-            if let Some(node) = pod.node().and_then(|name| vacated.node_id(name)) {
-                vacated.remove(node, &pod.metadata.namespace, &pod.metadata.name);
-            }
-        }
-
-        let may_fit = |pod: &Pod| {
-            scheduling::depends_on_other_pods(&pod.spec)
-                || scheduling::fits_anywhere(&vacated, &IncomingPod::from_pod(pod), true)
-        };
-        let alike = rivals.chunk_by(|one, next| {
-            one.spec == next.spec
-                && one.metadata.labels == next.metadata.labels
-                && one.metadata.namespace == next.metadata.namespace
-        });
-        alike.filter(|pods| may_fit(pods[0])).flatten().copied().collect()
     }
 
     pub(crate) fn has_room_for(&self, pod: &Pod) -> bool {

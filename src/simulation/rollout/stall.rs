@@ -11,8 +11,7 @@ use crate::kubernetes::host_ports::{self, BoundPort};
 use crate::kubernetes::new_pod::Stage;
 use crate::kubernetes::node_plugins::PluginOutage;
 use crate::kubernetes::scheduling::{
-    self, Constraint, Decision, IncomingPod, NodeSet, Obstacle, Placement, Unplaced, UnplacedPod,
-    node_ports,
+    self, Constraint, Decision, IncomingPod, NodeSet, Placement, Unplaced, UnplacedPod, node_ports,
 };
 use crate::kubernetes::webhook_failures::CallFailure;
 use crate::simulation::apply::admission::TerminationBlocker;
@@ -25,18 +24,7 @@ use super::run::{GroupRun, Luck, Phase};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Stall {
     /// A new pod fits on no node.
-    NoNode {
-        /// The scheduler's messages, each with its nodes.
-        refusals: BTreeMap<String, Vec<String>>,
-        /// Whether the pod would fit if the old pods were gone.
-        old_pods_block: bool,
-        obstacle: Obstacle,
-        constraint: Option<Constraint>,
-        /// The nodes that would take the pod if they were not cordoned or down.
-        waits_for: Vec<String>,
-        /// Set if one object keeps the pod off a node that would take it.
-        blamed: Option<Box<Unplaced>>,
-    },
+    NoNode(NoNode),
     /// A new pod's host port is in use. It crash-loops if the scheduler cannot see that.
     HostPort {
         crashes: bool,
@@ -102,6 +90,20 @@ pub(crate) enum Stall {
     Deleted,
 }
 
+/// Why a new pod fits on no node.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct NoNode {
+    /// The scheduler's messages, each with its nodes.
+    pub refusals: BTreeMap<String, Vec<String>>,
+    /// Whether the pod would fit if the old pods were gone.
+    pub old_pods_block: bool,
+    pub constraint: Option<Constraint>,
+    /// The nodes that would take the pod if they were not cordoned or down.
+    pub waits_for: Vec<String>,
+    /// Set if one object keeps the pod off a node that would take it.
+    pub blamed: Option<Box<Unplaced>>,
+}
+
 /// A pod that binds a host port which a new pod needs.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct PortHolder {
@@ -114,27 +116,27 @@ pub(crate) struct PortHolder {
 impl fmt::Display for Stall {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NoNode { waits_for, .. } if !waits_for.is_empty() => {
+            Self::NoNode(NoNode { waits_for, .. }) if !waits_for.is_empty() => {
                 write!(
                     out,
                     "a new pod needs a node that is cordoned or unhealthy ({})",
                     abbreviated_list(waits_for, 2)
                 )
             }
-            Self::NoNode { blamed: Some(blamed), .. } => {
+            Self::NoNode(NoNode { blamed: Some(blamed), .. }) => {
                 write!(out, "a new pod finds no node, as {}", unplaced::why(blamed))
             }
-            Self::NoNode { obstacle: Obstacle::Taints, .. } => {
+            Self::NoNode(NoNode { constraint: Some(Constraint::Taints), .. }) => {
                 write!(out, "every node has a taint that a new pod does not tolerate")
             }
-            Self::NoNode { constraint: Some(constraint), old_pods_block, .. } => {
+            Self::NoNode(NoNode { constraint: Some(constraint), old_pods_block, .. }) => {
                 let when = if *old_pods_block { " while the old pods run" } else { "" };
                 write!(out, "{}{when}", constraint.describe("no node"))
             }
-            Self::NoNode { old_pods_block: true, .. } => {
+            Self::NoNode(NoNode { old_pods_block: true, .. }) => {
                 write!(out, "no node has room for a new pod while the old ones run")
             }
-            Self::NoNode { .. } => write!(out, "a new pod fits on no node"),
+            Self::NoNode(_) => write!(out, "a new pod fits on no node"),
             Self::HostPort { crashes, holders } => {
                 let port = holders.first().map_or(0, |holder| holder.port.port);
                 let fate = if *crashes { "crash-loops" } else { "stays Pending" };
@@ -209,7 +211,7 @@ impl Stall {
     /// Returns the facts behind the stall that its message leaves out.
     pub(crate) fn evidence(&self) -> Vec<String> {
         match self {
-            Self::NoNode { refusals, .. } => refusals
+            Self::NoNode(NoNode { refusals, .. }) => refusals
                 .iter()
                 .map(|(why, nodes)| format!("{}: {why}", abbreviated_list(nodes, 4)))
                 .collect(),
@@ -232,8 +234,17 @@ impl fmt::Display for PortHolder {
 }
 
 impl GroupRun<'_> {
-    /// Returns why a rollout has not finished at the end of the run.
+    /// Returns why a rollout has not finished at the end of the run. It does not say why a pod has no node.
     pub(super) fn stall(&self, index: usize) -> Option<Stall> {
+        self.find_stall(index, |_| Stall::NoNode(NoNode::default()))
+    }
+
+    /// Like [`Self::stall`], with the diagnosis of a Pending pod. That takes longer than the run.
+    pub(super) fn explain(&self, index: usize) -> Option<Stall> {
+        self.find_stall(index, |pod| self.scheduling_blocker(index, pod))
+    }
+
+    fn find_stall(&self, index: usize, of_pending: impl Fn(usize) -> Stall) -> Option<Stall> {
         let rollout = &self.model.rollouts[index];
         if let Some(stall) = &self.held_back[index] {
             return Some(stall.clone());
@@ -254,7 +265,9 @@ impl GroupRun<'_> {
         };
         let new_pod_blocker = awaited.find_map(|pod| match self.pods[pod].phase {
             Phase::Requested => self.creation_blocker(pod),
-            Phase::Pending => Some(self.scheduling_blocker(index, pod)),
+            Phase::Pending => {
+                self.webhook_blocker(pod, Stage::Binding).or_else(|| Some(of_pending(pod)))
+            }
             Phase::Starting => self.start_blocker(pod, self.pods[pod].node),
             _ => None,
         });
@@ -358,9 +371,6 @@ impl GroupRun<'_> {
     }
 
     fn scheduling_blocker(&self, rollout: usize, index: usize) -> Stall {
-        if let Some(stall) = self.webhook_blocker(index, Stage::Binding) {
-            return stall;
-        }
         let pod = &self.model.pods[index];
         let incoming = IncomingPod::from_pod(pod.pod);
         let mut without_old = self.placement.clone();
@@ -430,8 +440,8 @@ impl GroupRun<'_> {
                 .filter(|blamed| !has_patch || matches!(blamed, Unplaced::LostDevices(_)))
                 .map(Box::new);
         }
-        let (obstacle, constraint) = (Obstacle::of(&rejections), Constraint::deciding(&rejections));
-        Stall::NoNode { refusals, old_pods_block, obstacle, constraint, waits_for, blamed }
+        let constraint = Constraint::deciding(&rejections);
+        Stall::NoNode(NoNode { refusals, old_pods_block, constraint, waits_for, blamed })
     }
 
     /// Returns the subset of `nodes` on which the pod cannot start. Checks only the nodes that may
