@@ -3,7 +3,7 @@
 use crate::checks::describe_rejection;
 use crate::checks::impact::Outage;
 use crate::checks::impact::autoscaler::NewNode;
-use crate::checks::impact::backend::Criticality;
+use crate::checks::impact::backend::{Criticality, Unserved, caller_ref};
 use crate::checks::impact::conclusion::keep_worst_per_object;
 use crate::checks::impact::event::Circumstances;
 use crate::checks::impact::requests::RequestCheck;
@@ -15,6 +15,7 @@ use crate::document::finding::{Certainty, Finding, ObjectRef, Remedy, Severity};
 use crate::document::gap::Gap;
 use crate::document::seconds::DurationRange;
 use crate::kubernetes::admission;
+use crate::kubernetes::api_extensions::ExtensionKind;
 use crate::kubernetes::health;
 use crate::kubernetes::leases::{self, HolderFormat};
 use crate::kubernetes::workloads::{self, WorkloadKey};
@@ -26,7 +27,7 @@ use super::FailureContext;
 
 /// An object that makes the API server call a backend.
 struct Caller {
-    code: Code,
+    kind: ExtensionKind,
     object: ObjectRef,
     /// The name of the webhook or API, for use in a sentence.
     title: String,
@@ -102,34 +103,25 @@ fn callers(context: &FailureContext<'_>) -> Vec<Caller> {
         let Some(backend) = hook.backend.filter(affected) else { continue };
         let (configured, webhook) = (&hook.configured, hook.configured.webhook);
         callers.push(Caller {
-            code: Code::WebhookUnserved,
-            object: object_ref(
-                configured.configuration_kind(),
-                "",
+            kind: ExtensionKind::Webhook,
+            object: caller_ref(
+                ExtensionKind::Webhook,
                 &configured.configuration.metadata.name,
+                Some(configured),
             ),
             title: format!("webhook {}", webhook.name),
             backend,
             criticality: Criticality::of_webhook(snapshot, context.install, configured),
         });
     }
-    for (api, backend) in model.apis.iter().filter(|(_, backend)| affected(backend)) {
-        callers.push(Caller {
-            code: Code::ApiServiceUnserved,
-            object: object_ref("APIService", "", &api.metadata.name),
-            title: format!("API {}", api.metadata.name),
-            backend: *backend,
-            criticality: of_api(*backend),
-        });
-    }
-    for (definition, backend) in model.conversions.iter().filter(|(_, backend)| affected(backend)) {
-        callers.push(Caller {
-            code: Code::ConversionWebhookUnserved,
-            object: object_ref("CustomResourceDefinition", "", &definition.metadata.name),
-            title: format!("the conversion webhook of {}", definition.metadata.name),
-            backend: *backend,
-            criticality: of_api(*backend),
-        });
+    let apis =
+        model.apis.iter().map(|(api, id)| (ExtensionKind::ApiService, "API", &api.metadata, *id));
+    let conversions = model.conversions.iter().map(|(definition, id)| {
+        (ExtensionKind::Conversion, "the conversion webhook of", &definition.metadata, *id)
+    });
+    for (kind, noun, meta, backend) in apis.chain(conversions).filter(|(.., id)| affected(id)) {
+        let (object, title) = (caller_ref(kind, &meta.name, None), format!("{noun} {}", meta.name));
+        callers.push(Caller { kind, object, title, backend, criticality: of_api(backend) });
     }
     callers
 }
@@ -190,18 +182,10 @@ fn caller_finding(
     let mut controllers = context.model.backends[caller.backend].controllers.iter();
     let wait = controllers
         .find_map(|id| super::advice::wait_for_peers(context, &context.model.workload_of(*id).key));
-    let finding = caller
-        .criticality
-        .grade(&outage)?
-        .finding(caller.code, caller.object.clone(), message)
+    let finding = Unserved { kind: caller.kind, criticality: caller.criticality, outage }
+        .finding(caller.object.clone(), message)
         .with_evidence(Vec::from_iter(new_node.map(NewNode::fact)))
         .with_fact(format!("all endpoints of {service} fail"))
-        .with_consequence(match caller.criticality {
-            Criticality::Optional => "the API server skips it until then",
-            Criticality::Required | Criticality::Critical => {
-                "the requests that need it fail until then"
-            }
-        })
         .with_remedy(wait.unwrap_or_else(|| {
             Remedy::new(format!(
                 "run the pods behind {service} on more nodes, if they support that"
@@ -213,7 +197,7 @@ fn caller_finding(
         Frequency::Never => format!("for {}", downtime.format_long()),
     };
     let hooks = context.model.webhooks.iter().filter(|hook| {
-        caller.code == Code::WebhookUnserved && hook.backend == Some(caller.backend)
+        caller.kind == ExtensionKind::Webhook && hook.backend == Some(caller.backend)
     });
     let hooks: Vec<_> = hooks.map(|hook| hook.configured.webhook).collect();
     let finding = finding.with_statement(describe_rejection(
@@ -222,7 +206,7 @@ fn caller_finding(
         Certainty::Certain,
         &period,
     ));
-    Some(Finding { aliases: vec![object], harm: caller.criticality.harm(&outage), ..finding })
+    Some(Finding { aliases: vec![object], ..finding })
 }
 
 /// Reports a Service that stays without an endpoint although its workload keeps Ready pods, such as

@@ -1,10 +1,11 @@
 //! The rules for a webhook or an aggregated API that loses its endpoints.
 
 use crate::catalog::providers;
-use crate::checks::grade_by_frequency;
+use crate::checks::{grade_by_frequency, object_ref};
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
-use crate::document::finding::Severity;
+use crate::document::codes::Code;
+use crate::document::finding::{Finding, ObjectRef, Severity};
 use crate::document::harm::{Harm, Importance, NotTolerated};
 use crate::gpustack::install::{Install, is_kueue_or_worker_service, is_worker_configuration};
 use crate::kubernetes::admission::{self, ConfiguredWebhook};
@@ -109,8 +110,54 @@ impl Criticality {
         }?;
         Some(Grade { severity, certainty, not_tolerated: Some(NotTolerated::Backend) })
     }
+}
 
-    pub(crate) fn harm(self, outage: &Outage) -> Harm {
-        Harm::of_outage(self.importance(), outage.stays_down == Frequency::Never, outage.duration)
+/// A webhook, an aggregated API or a conversion webhook that loses its endpoints in any event.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Unserved {
+    pub kind: ExtensionKind,
+    pub criticality: Criticality,
+    pub outage: Outage,
+}
+
+impl Unserved {
+    /// Builds its finding. The event adds the evidence and the remedy.
+    pub(crate) fn finding(self, object: ObjectRef, message: String) -> Finding {
+        let Self { kind, criticality, outage } = self;
+        let (code, consequence) = match kind {
+            ExtensionKind::Webhook if criticality == Criticality::Optional => (
+                Code::WebhookUnserved,
+                "failurePolicy is Ignore: requests wait for the timeout, then skip this webhook",
+            ),
+            ExtensionKind::Webhook => {
+                (Code::WebhookUnserved, "the API server rejects the requests that need it")
+            }
+            ExtensionKind::ApiService => (
+                Code::ApiServiceUnserved,
+                "requests to it get 503, discovery reports errors, and namespaces cannot finish terminating",
+            ),
+            ExtensionKind::Conversion => (
+                Code::ConversionWebhookUnserved,
+                "objects stored in another version can be neither read nor written",
+            ),
+        };
+        let grade = criticality.grade(&outage).unwrap_or(Grade::HARMLESS);
+        let ends = outage.stays_down == Frequency::Never;
+        let harm = Harm::of_outage(criticality.importance(), ends, outage.duration);
+        Finding { harm, ..grade.finding(code, object, message).with_consequence(consequence) }
     }
+}
+
+/// Returns a caller as an object. A webhook's configuration has one of two kinds.
+pub(crate) fn caller_ref(
+    kind: ExtensionKind,
+    name: &str,
+    webhook: Option<&ConfiguredWebhook<'_>>,
+) -> ObjectRef {
+    let kind = match kind {
+        ExtensionKind::Webhook => webhook.map_or("", ConfiguredWebhook::configuration_kind),
+        ExtensionKind::ApiService => "APIService",
+        ExtensionKind::Conversion => "CustomResourceDefinition",
+    };
+    object_ref(kind, "", name)
 }

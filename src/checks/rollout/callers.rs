@@ -2,8 +2,8 @@
 //! of an upgrade that need a webhook while the same upgrade takes it down.
 
 use crate::checks::impact::Outage;
-use crate::checks::impact::backend::Criticality;
-use crate::checks::{object_ref, workload_ref};
+use crate::checks::impact::backend::{Criticality, Unserved, caller_ref};
+use crate::checks::workload_ref;
 use crate::cluster::change_lookups::{Rejection, RejectionCause};
 use crate::cluster::kinds::Kind;
 use crate::cluster::snapshot::Snapshot;
@@ -67,27 +67,18 @@ impl Assessment<'_> {
         let criticalities =
             webhooks.iter().map(|it| Criticality::of_webhook(configured, &self.installs, it));
         let of_api = Criticality::of_api(configured, &self.installs, caller.service);
-        let (code, kind, criticality) = match (caller.kind, webhooks.first()) {
-            (ExtensionKind::Webhook, Some(first)) => (
-                Code::WebhookUnserved,
-                first.configuration_kind(),
-                criticalities.max().unwrap_or(of_api),
-            ),
-            (ExtensionKind::Conversion, _) => {
-                (Code::ConversionWebhookUnserved, "CustomResourceDefinition", of_api)
-            }
-            _ => (Code::ApiServiceUnserved, "APIService", of_api),
+        let criticality = match caller.kind {
+            ExtensionKind::Webhook => criticalities.max().unwrap_or(of_api),
+            _ => of_api,
         };
         let outage =
             Outage { goes_down: Frequency::Always, stays_down: Frequency::Always, duration: None };
-        let Some(grade) = criticality.grade(&outage) else { return };
-        let message = format!("{kind} {} has no endpoint after the change: {why}", caller.name);
-        let mut finding = grade
-            .finding(code, object_ref(kind, "", caller.name), message)
-            .with_consequence("the requests that need it fail, unless its failure policy is Ignore")
-            .with_remedy(Remedy::new("let it call a port of a Service that selects its pods"));
-        finding.harm = criticality.harm(&outage);
-        self.findings.push(finding);
+        let object = caller_ref(caller.kind, caller.name, webhooks.first());
+        let message =
+            format!("{} {} has no endpoint after the change: {why}", object.kind, caller.name);
+        let finding = Unserved { kind: caller.kind, criticality, outage }.finding(object, message);
+        let remedy = Remedy::new("let it call a port of a Service that selects its pods");
+        self.findings.push(finding.with_remedy(remedy));
     }
 
     /// Reports the first object that Helm writes after the workloads, and whose webhook is down then.

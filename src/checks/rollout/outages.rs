@@ -3,7 +3,7 @@
 
 use super::search::{self, PatchedRollout};
 use crate::checks::acceptance::WORKER_ROLLOUT_STEP;
-use crate::checks::impact::backend::Criticality;
+use crate::checks::impact::backend::{Criticality, Unserved, caller_ref};
 use crate::checks::impact::data::{self, LostPod};
 use crate::checks::impact::event::Circumstances;
 use crate::checks::impact::workload::{self, Role, WorkloadImpact};
@@ -310,20 +310,10 @@ impl<'a> Assessment<'a> {
         let outage = Outage { goes_down: service.happens, stays_down: service.lasts, duration };
         let has_api = service.callers.iter().any(|it| it.kind == ExtensionKind::ApiService);
         let mut findings = Vec::new();
-        for (kind, code, object_kind, noun) in [
-            (
-                ExtensionKind::Webhook,
-                Code::WebhookUnserved,
-                configured.first().map_or("", |it| it.configuration_kind()),
-                if has_api { "webhooks and APIs" } else { "webhooks" },
-            ),
-            (ExtensionKind::ApiService, Code::ApiServiceUnserved, "APIService", "APIs"),
-            (
-                ExtensionKind::Conversion,
-                Code::ConversionWebhookUnserved,
-                "CustomResourceDefinition",
-                "conversion webhooks",
-            ),
+        for (kind, noun) in [
+            (ExtensionKind::Webhook, if has_api { "webhooks and APIs" } else { "webhooks" }),
+            (ExtensionKind::ApiService, "APIs"),
+            (ExtensionKind::Conversion, "conversion webhooks"),
         ] {
             let Some(criticality) = self.criticality(service, Some(kind)) else { continue };
             let Some(grade) = criticality.grade(&outage) else { continue };
@@ -333,15 +323,11 @@ impl<'a> Assessment<'a> {
             let first = webhook.map_or(&names[0], |it| &it.configuration.metadata.name);
             let are = verb_for_certainty(grade.certainty, "are", "may be");
             let message = format!("the {noun} of {} {are} down {when}", key.name);
-            let mut finding = grade.finding(code, object_ref(object_kind, "", first), message)
-                .with_fact(format!("Service {namespace}/{name} serves {}", join_names(&names)))
-                .with_consequence(match criticality {
-                    Criticality::Optional => "the API server skips them during that time",
-                    _ => "the API server rejects the requests that need them, including those of the upgrade itself",
-                })
-                .with_remedy(self.outage_remedy(key, code, &object_ref(object_kind, "", first)));
-            finding.harm = criticality.harm(&outage);
-            finding.aliases = names.iter().map(|it| object_ref(object_kind, "", it)).collect();
+            let mut finding = Unserved { kind, criticality, outage }
+                .finding(caller_ref(kind, first, webhook), message)
+                .with_fact(format!("Service {namespace}/{name} serves {}", join_names(&names)));
+            finding.remedy = self.outage_remedy(key, finding.code, &finding.object);
+            finding.aliases = names.iter().map(|name| caller_ref(kind, name, webhook)).collect();
             finding.aliases.push(object_ref("Service", namespace, name));
             if webhook.is_some() {
                 let webhooks = Vec::from_iter(configured.iter().map(|it| it.webhook));

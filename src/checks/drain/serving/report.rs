@@ -1,30 +1,36 @@
 //! The severity, wording, evidence and remedy that the findings about backend outages share.
 
 use crate::checks::drain::{CheckContext, is_scalable, more_replicas};
+use crate::checks::impact::Outage;
 use crate::checks::impact::autoscaler::NewNode;
-use crate::checks::impact::backend::Criticality;
-use crate::checks::impact::{Grade, Outage};
+use crate::checks::impact::backend::{Criticality, Unserved};
 use crate::document::drained_by::NODE_PLACEHOLDER;
-use crate::document::finding::Advice;
-use crate::document::finding::Remedy;
+use crate::document::finding::{Advice, Finding, ObjectRef, Remedy};
 use crate::document::preflight::OutageEnd;
+use crate::kubernetes::api_extensions::ExtensionKind;
 use crate::simulation::eviction::ids::BackendId;
 use crate::simulation::frequency::Frequency;
 
 use super::outage::BackendOutage;
 
-/// Grades an outage. One that began before the drain is only informational.
-pub(super) fn grade_outage(
+/// Builds the finding about a caller of a backend. An outage that began before the drain is only
+/// informational.
+pub(super) fn unserved_finding(
     context: &CheckContext<'_>,
-    backend: BackendId,
-    outage: &BackendOutage,
-    criticality: Criticality,
-) -> Grade {
-    let facts =
-        Outage { goes_down: outage.any_downtime, stays_down: outage.unrecovered, duration: None };
-    let facts = context.circumstances.adjust_backend(&context.trace.model, backend, facts);
-    let grade = criticality.grade(&facts).filter(|_| outage.until != OutageEnd::Already);
-    grade.unwrap_or(Grade::HARMLESS)
+    (backend, outage): (BackendId, &BackendOutage),
+    (kind, criticality): (ExtensionKind, Criticality),
+    object: ObjectRef,
+    message: String,
+) -> Finding {
+    let is_new = outage.until != OutageEnd::Already;
+    let goes_down = if is_new { outage.any_downtime } else { Frequency::Never };
+    let facts = Outage { goes_down, stays_down: outage.unrecovered, duration: None };
+    let outage = context.circumstances.adjust_backend(&context.trace.model, backend, facts);
+    let finding = Unserved { kind, criticality, outage }
+        .finding(object, message)
+        .with_evidence(describe_endpoints(context, backend))
+        .with_remedy(add_endpoint_remedy(context, backend));
+    Finding { node: first_removed_endpoint_node(context, backend), ..finding }
 }
 
 pub(super) fn describe_outage_period(context: &CheckContext<'_>, outage: &BackendOutage) -> String {
@@ -141,10 +147,7 @@ pub(super) fn add_endpoint_remedy(context: &CheckContext<'_>, backend: BackendId
 }
 
 /// Returns the node of the first endpoint that may be removed.
-pub(super) fn first_removed_endpoint_node(
-    context: &CheckContext<'_>,
-    backend: BackendId,
-) -> Option<String> {
+fn first_removed_endpoint_node(context: &CheckContext<'_>, backend: BackendId) -> Option<String> {
     let model = &context.trace.model;
     let first = model.backends[backend].candidates.first()?;
     Some(model.node_of(&model.candidates[*first]).to_owned())

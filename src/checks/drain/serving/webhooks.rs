@@ -11,7 +11,6 @@
 use std::collections::BTreeMap;
 
 use crate::checks::drain::{CheckContext, missed_mutations};
-use crate::checks::impact::Grade;
 use crate::checks::impact::backend::Criticality;
 use crate::checks::{describe_first_request, describe_rejection, grade_by_frequency, object_ref};
 use crate::cluster::objects::Webhook;
@@ -21,14 +20,12 @@ use crate::document::phrasing::capitalize;
 use crate::document::preflight::OutageEnd;
 use crate::document::statement::Statement;
 use crate::kubernetes::admission;
+use crate::kubernetes::api_extensions::ExtensionKind;
 use crate::simulation::eviction::ids::{BackendId, WebhookId};
 use crate::simulation::frequency::Frequency;
 
 use super::outage::{BackendOutage, backend_outage, blocks_itself, is_deadlocked};
-use super::report::{
-    add_endpoint_remedy, describe_endpoints, describe_outage_period, first_removed_endpoint_node,
-    grade_outage, outage_verb, service_name,
-};
+use super::report::{describe_outage_period, outage_verb, service_name, unserved_finding};
 
 pub(super) fn check_webhooks(context: &CheckContext<'_>) -> Vec<Finding> {
     let mut findings = Vec::new();
@@ -64,46 +61,38 @@ struct UnservedWebhooks<'c, 'a> {
 impl UnservedWebhooks<'_, '_> {
     fn finding(&self) -> Finding {
         let Self { context, backend, .. } = *self;
-        let (grade, missed_mutation) = self.grade();
-        let (statement, consequence) = match missed_mutation {
-            Some(consequence) => (None, consequence),
-            None => (self.statement(), self.consequence()),
-        };
-
-        let mut finding = grade
-            .finding(Code::WebhookUnserved, self.object(), self.message())
-            .with_statement(statement)
-            .with_evidence(describe_endpoints(context, backend))
-            .with_consequence(consequence)
-            .with_remedy(add_endpoint_remedy(context, backend));
-        finding.aliases = self.configurations();
-        finding.node = first_removed_endpoint_node(context, backend);
-        finding
-    }
-
-    /// Grades the outage by its most critical webhook. Also returns the mutation that replacements
-    /// may miss, if that decides the grade.
-    fn grade(&self) -> (Grade, Option<String>) {
-        let Self { context, backend, .. } = *self;
         let webhooks = &context.trace.model.webhooks;
         let criticalities = self.hooks.iter().map(|hook| {
             Criticality::of_webhook(context.snapshot, context.install, &webhooks[*hook].configured)
         });
-        let criticality = criticalities.max().unwrap_or(Criticality::Optional);
-        let grade = grade_outage(context, backend, &self.outage, criticality);
-        if grade.severity > Severity::Info {
-            return (grade, None);
-        }
+        let caller = (ExtensionKind::Webhook, criticalities.max().unwrap_or(Criticality::Optional));
+        let mut finding = unserved_finding(
+            context,
+            (backend, &self.outage),
+            caller,
+            self.object(),
+            self.message(),
+        );
+        finding.aliases = self.configurations();
 
         // With `failurePolicy: Ignore`, nothing is rejected, but a pod may start without its sidecar.
         let mut ignored = self.hooks.clone();
         ignored.retain(|hook| !admission::fails_closed(webhooks[*hook].configured.webhook));
-        let Some(missed) = missed_mutations::describe_missed_mutation(context, backend, &ignored)
-        else {
-            return (grade, None);
-        };
-        let (severity, certainty) = (Severity::AtRisk, Certainty::Possible);
-        (Grade { severity, certainty, ..grade }, Some(missed))
+        if finding.severity == Severity::Info
+            && let Some(missed) =
+                missed_mutations::describe_missed_mutation(context, backend, &ignored)
+        {
+            let (severity, certainty) = (Severity::AtRisk, Certainty::Possible);
+            return Finding { severity, certainty, ..finding.with_consequence(missed) };
+        }
+        let rejecting = self.rejecting_webhooks();
+        if !rejecting.is_empty() {
+            let request =
+                describe_first_request(&admission::affected_requests(context.snapshot, &rejecting));
+            finding.consequence =
+                format!("while it is down, the API server rejects requests to {request}");
+        }
+        finding.with_statement(self.statement())
     }
 
     /// Returns the webhooks with `failurePolicy: Fail`.
@@ -185,17 +174,6 @@ impl UnservedWebhooks<'_, '_> {
         };
         let has = outage_verb(&self.outage, configurations.len() > 1);
         format!("{subject} {has} no ready endpoint")
-    }
-
-    fn consequence(&self) -> String {
-        let webhooks = self.rejecting_webhooks();
-        if webhooks.is_empty() {
-            return "failurePolicy is Ignore: requests wait for the timeout, then skip this webhook"
-                .to_owned();
-        }
-        let affected = admission::affected_requests(self.context.snapshot, &webhooks);
-        let request = describe_first_request(&affected);
-        format!("while it is down, the API server rejects requests to {request}")
     }
 }
 
