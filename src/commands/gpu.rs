@@ -9,6 +9,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::accelerators::AcceleratorStatus;
 use crate::document::finding::Verdict;
 use crate::gpustack::install::Installations;
+use crate::maintenance::records::leftovers;
 use crate::remediation::lasting;
 
 use crate::commands::common::failure::Failure;
@@ -67,8 +68,11 @@ impl ReadOnlyCommand for GpuArgs {
         if !self.nodes.is_empty() {
             nodes::resolve(&self.nodes, None, snapshot)?;
         }
-        let mut document =
-            accelerators::assess(snapshot, &nodes::strip_kind_prefixes(&self.nodes), request);
+        let nodes = nodes::strip_kind_prefixes(&self.nodes);
+        let mut document = accelerators::assess(snapshot, &nodes, request);
+        let mut stopped = leftovers::stopped_for_accelerators(snapshot, &request.kubectl);
+        stopped.retain(|finding| nodes.is_empty() || nodes.contains(&finding.object.name));
+        document.findings.extend(stopped);
         lasting::advise_without_simulation(&mut document, (snapshot, None), request);
         let verdict = document.findings.verdict();
         Ok((document, verdict))

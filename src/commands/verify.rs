@@ -14,6 +14,7 @@ use crate::commands::reading::webhooks::{self, ProbeScope};
 use crate::document::finding::Verdict;
 use crate::document::verify::Verification;
 use crate::gpustack::install::{self, Installations};
+use crate::maintenance::records::leftovers;
 use crate::maintenance::view_failures::{ControlPlaneScope, Failures};
 use crate::remediation::lasting;
 
@@ -163,6 +164,7 @@ impl ReadOnlyCommand for VerifyArgs {
         });
         let simulated = failures.add_to(&mut placement, request);
         let mut document = verify::assess(snapshot, install, request, placement);
+        document.findings.extend(leftovers::stopped_maintenances(snapshot, &request.kubectl));
         document.risks = lasting::advise_on_view(
             &mut document.findings,
             lasting::SimulatedProblems { covers_release: true, ..simulated },

@@ -29,6 +29,8 @@ pub enum Fault {
     NoLeader,
     /// A Ready node has a wrong clock, or has just frozen.
     Clock,
+    /// A run of `drain --exec` has stopped.
+    Maintenance,
 }
 
 impl Fault {
@@ -52,6 +54,7 @@ impl Fault {
             Self::NoBackend => "no-backend",
             Self::NoLeader => "lease-stale",
             Self::Clock => "clock-skewed",
+            Self::Maintenance => "changes-left",
         }
     }
 }

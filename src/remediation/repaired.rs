@@ -73,7 +73,8 @@ impl Faults {
                 | Fault::NotCreated
                 | Fault::NoBackend
                 | Fault::NoLeader
-                | Fault::Clock => {}
+                | Fault::Clock
+                | Fault::Maintenance => {}
             }
         }
         let fixes = self.0.iter().filter_map(|finding| finding.fix.as_deref());
@@ -209,7 +210,11 @@ impl Faults {
         });
         let (finding, _) = own.or_else(|| {
             faults.find(|(_, origin)| {
-                !origin.is_isolated && !matches!(origin.fault, Fault::NoBackend | Fault::NoLeader)
+                !origin.is_isolated
+                    && !matches!(
+                        origin.fault,
+                        Fault::NoBackend | Fault::NoLeader | Fault::Maintenance
+                    )
             })
         })?;
         Some(finding)

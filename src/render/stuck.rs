@@ -195,7 +195,12 @@ fn remedy_steps(doc: &StuckNodes) -> Vec<Step> {
         let (text, step) = (&finding.remedy.text, CureStep::commands_of(&finding.remedy));
         if finding.code == Code::ChangesLeft {
             let node = &finding.object.name;
-            let heading = format!("Changes were left by a drain of {node}. {}", capitalize(text));
+            // A stopped maintenance has its first steps in its block.
+            let heading = if finding.is_present() {
+                format!("To give up the maintenance at {node} instead, which deletes its progress")
+            } else {
+                format!("Changes were left by a drain of {node}. {}", capitalize(text))
+            };
             let costs = finding.evidence.clone();
             steps.extend(command_steps(heading, &CureStep { costs, ..step }));
             continue;

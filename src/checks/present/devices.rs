@@ -8,7 +8,7 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::origin::Fault;
 use crate::document::unplaced;
-use crate::kubernetes::accelerators::{self, is_accelerator};
+use crate::kubernetes::accelerators;
 use crate::kubernetes::scheduling::{LostDevices, Unplaced, offers_accelerators};
 use crate::kubernetes::{health, patience};
 
@@ -23,10 +23,7 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         if !node.is_ready() || offers_accelerators(node) {
             continue;
         }
-        let mut devices = node.status.allocatable.keys().filter(|name| is_accelerator(name));
-        let Some(lost) = devices.find_map(|device| LostDevices::on_node(node, device)) else {
-            continue;
-        };
+        let Some(lost) = LostDevices::of_any_kind(node) else { continue };
         let name = node.metadata.name.as_str();
         let mut pods = snapshot.pods.loaded_on_node(name);
         let Some(plugin) = pods.find(|pod| is_stuck_plugin(snapshot, pod)) else { continue };

@@ -64,6 +64,11 @@ pub(crate) struct UnplacedPod<'q, 'a> {
 }
 
 impl LostDevices {
+    pub(crate) fn of_any_kind(node: &Node) -> Option<Self> {
+        let mut devices = node.status.allocatable.keys().filter(|name| is_accelerator(name));
+        devices.find_map(|device| Self::on_node(node, device))
+    }
+
     pub(crate) fn on_node(node: &Node, device: &str) -> Option<Self> {
         let count = |list: &ResourceList| list.get(device)?.0.parse::<i64>().ok();
         let offered = count(&node.status.allocatable)?;

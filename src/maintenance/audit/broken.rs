@@ -14,6 +14,7 @@ use crate::document::kubectl::CommandBuilder;
 use crate::document::origin::Fault;
 use crate::document::risk::Cause;
 use crate::document::stuck::FailedNode;
+use crate::maintenance::records::leftovers;
 use crate::remediation::lasting::events::{self, Evaluator, Event, Outcomes};
 use crate::remediation::repaired::Faults;
 use crate::simulation::eviction::baseline::Baseline;
@@ -97,6 +98,7 @@ pub(super) fn findings_in_scope(
     scope: &AuditScope,
 ) -> Vec<Finding> {
     let mut findings = present::findings(snapshot, evaluator.install, &evaluator.options.kubectl);
+    findings.extend(leftovers::stopped_maintenances(snapshot, &evaluator.options.kubectl));
     findings.retain_mut(|finding| {
         let Some(origin) = &mut finding.origin else { return false };
         let count = origin.workloads.len();

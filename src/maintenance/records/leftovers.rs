@@ -13,10 +13,13 @@ use crate::document::drain_plan::TO_DO_TAINT;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::object_change::{Field, FieldChange, PlanObject};
+use crate::document::origin::{Fault, Origin};
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_sentence_list, describe_nodes, pluralize,
 };
+use crate::document::risk::Cause;
 use crate::kubernetes::clock;
+use crate::kubernetes::scheduling::LostDevices;
 use crate::simulation::apply::edit::was_read;
 
 use super::evidence::{self, ChangeState};
@@ -63,12 +66,7 @@ pub(crate) fn with_maintenances(
         .map(|(node, _)| node.metadata.name.clone())
         .collect();
     let mut all = findings(snapshot, kubectl, |node| is_selected(node) && !held.contains(node));
-    all.extend(
-        maintenances
-            .iter()
-            .filter(|progress| !is_running(snapshot, progress))
-            .filter_map(|progress| of_stopped_maintenance(snapshot, progress, kubectl)),
-    );
+    all.extend(of_stopped_maintenances(snapshot, maintenances, kubectl));
 
     let damaged = progress::unreadable(snapshot).into_iter().filter(|(node, ..)| is_selected(node));
     all.extend(damaged.map(|(node, key, error)| unreadable(node, &key, error, kubectl)));
@@ -81,6 +79,42 @@ pub(crate) fn is_running(snapshot: &Snapshot, progress: &Progress) -> bool {
     clock::now(snapshot).is_some_and(|now| progress.is_live(now))
 }
 
+/// Reports the stopped maintenances for `audit` and `verify`. Their only command gives up, which
+/// nobody should paste as the repair.
+pub(crate) fn stopped_maintenances(snapshot: &Snapshot, kubectl: &CommandBuilder) -> Vec<Finding> {
+    let mut findings = of_stopped_maintenances(snapshot, &progress::all(snapshot), kubectl);
+    for finding in &mut findings {
+        finding.remedy =
+            Remedy::new(format!("{}. `stuck` shows how to give it up", finding.remedy.text));
+    }
+    findings
+}
+
+/// Reports the maintenances that have stopped for a node which still lacks accelerators.
+pub(crate) fn stopped_for_accelerators(
+    snapshot: &Snapshot,
+    kubectl: &CommandBuilder,
+) -> Vec<Finding> {
+    let mut findings = stopped_maintenances(snapshot, kubectl);
+    let maintenances = progress::all(snapshot);
+    findings.retain(|finding| {
+        let name = &finding.object.name;
+        let node = snapshot.nodes.find("", name);
+        maintenances.iter().any(|progress| progress.faulty_node() == Some(name))
+            && node.is_some_and(|node| LostDevices::of_any_kind(node).is_some())
+    });
+    findings
+}
+
+fn of_stopped_maintenances(
+    snapshot: &Snapshot,
+    maintenances: &[Progress],
+    kubectl: &CommandBuilder,
+) -> Vec<Finding> {
+    let stopped = maintenances.iter().filter(|progress| !is_running(snapshot, progress));
+    stopped.filter_map(|progress| of_stopped_maintenance(snapshot, progress, kubectl)).collect()
+}
+
 fn of_stopped_maintenance(
     snapshot: &Snapshot,
     progress: &Progress,
@@ -89,38 +123,36 @@ fn of_stopped_maintenance(
     let nodes = progress.current_nodes();
     let records: Vec<_> =
         super::all(snapshot).filter(|(_, record)| record.run == progress.run).collect();
-    let mut left = if records.is_empty() {
+    let left = if records.is_empty() {
         Vec::new()
     } else {
         let left = of_run(snapshot, &records, true, kubectl).evidence;
         left.into_iter().map(|change| format!("it has left {change}")).collect()
     };
-    if progress.step.fault.is_some() {
-        left.push(
-            "with --resume skip, its command continues without the repair, so the fault stays"
-                .to_owned(),
-        );
-        left.push(
-            "with --resume redo, it drains that step's nodes and runs their work again".to_owned(),
-        );
-    }
-    left.push("giving it up deletes its progress".to_owned());
-    let repair = if progress.step.fault.is_some() { "repair what is broken. Then " } else { "" };
+    let step = match progress.faulty_node() {
+        Some(node) => format!(
+            "repair {node}. Then run the same `drain` again, which resumes it. With `--resume skip` \
+                the fault stays, and `--resume redo` drains {node} and repeats its work"
+        ),
+        None => "run the same `drain` again, which resumes it".to_owned(),
+    };
 
     let undo = kubectl.script(PlanAction::Shell(kubectl.command_to_undo_run(&nodes)));
-    Some(
-        finding(
-            nodes.first()?,
-            Severity::AtRisk,
-            format!("a maintenance has stopped {}", progress.describe()),
-        )
+    let message = format!("a maintenance has stopped {}", progress.describe());
+    let mut finding = finding(progress.faulty_node().or(nodes.first())?, Severity::AtRisk, message)
         .with_evidence(left)
         .with_consequence("its remaining nodes do not get their work")
-        .with_remedy(
-            Remedy::new(format!("{repair}run its command again to resume it, or give it up"))
-                .with_command(undo),
-        ),
-    )
+        .with_remedy(Remedy::new(step).with_command(undo));
+    finding.cause = Some(Cause::Broken(Fault::Maintenance));
+    finding.origin = Some(Box::new(Origin {
+        fault: Fault::Maintenance,
+        object: finding.object.clone(),
+        workloads: Vec::new(),
+        is_isolated: false,
+        lacks_ready_pods: false,
+        is_consequence: false,
+    }));
+    Some(finding)
 }
 
 /// Reports the taint of an older script of `drain-plan`, which has no progress in the cluster.

@@ -183,6 +183,14 @@ impl Progress {
         step.into_iter().flat_map(BTreeMap::keys).cloned().collect()
     }
 
+    /// Returns the node whose repair the run waits for.
+    pub(crate) fn faulty_node(&self) -> Option<&String> {
+        self.step.fault.as_ref()?;
+        // The name is untrusted, unless it is one of the schedule's.
+        let mut nodes = self.step.nodes.keys();
+        nodes.clone().find(|name| Some(*name) == self.step.stopped_at.as_ref()).or(nodes.next())
+    }
+
     /// Like [`Self::position`], and names what a node lacks.
     pub(crate) fn describe(&self) -> String {
         match &self.step.fault {
