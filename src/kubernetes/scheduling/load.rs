@@ -10,7 +10,7 @@ use super::{IncomingPod, NodeSet, NodeState, Placement, PreparedPod, Requests};
 use crate::cluster::ids::NodeId;
 
 /// The total requests of a group of pods.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Load<'a> {
     pods: i128,
     pub(super) requests: SchedulerAmounts<'a>,

@@ -13,6 +13,7 @@ use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{LabelSelector, Node, NodeCondition, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::cache::Cache;
+use crate::kubernetes::crash_loops;
 use crate::kubernetes::label_index::LabelIndex;
 use crate::kubernetes::node_lifecycle::NodeHealth;
 use crate::kubernetes::versions::{KubernetesVersion, NUMERIC_TOLERATIONS};
@@ -53,6 +54,7 @@ pub(super) struct InitialState<'a> {
     /// For each CSI driver, the nodes on which it is registered.
     pub(super) drivers: OnceLock<HashMap<String, NodeSet>>,
     nodes_by_image: OnceLock<HashMap<String, NodeSet>>,
+    pub(super) crashing_nodes: OnceLock<NodeSet>,
     pub(super) decisions: Cache<DecisionCache>,
     pub(super) changed_decisions: Cache<ChangedDecisionCache>,
     /// The nodes changed by each call to [`Placement::advance_to`]. Its length is the generation.
@@ -168,6 +170,7 @@ impl<'a> Placement<'a> {
             domain_numbers: Cache::default(),
             drivers: OnceLock::new(),
             nodes_by_image: OnceLock::new(),
+            crashing_nodes: OnceLock::new(),
             ready: nodes_where(&|node| node.node.is_ready()),
             unreachable: nodes
                 .iter()
@@ -326,6 +329,18 @@ impl<'a> Placement<'a> {
                 }
             }
             nodes.into_iter().map(|(image, nodes)| (image.to_owned(), nodes)).collect()
+        })
+    }
+
+    /// Returns the nodes on which every pod of the snapshot crash-loops.
+    pub(crate) fn crashing_nodes(&self) -> &NodeSet {
+        self.initial.crashing_nodes.get_or_init(|| {
+            let pods = &self.snapshot.pods;
+            let restarted = pods.cached_unready_pods(|pod: &Pod| pod.status.has_restarted());
+            let suspects: NodeSet = restarted.filter_map(|pod| self.node_id(pod.node()?)).collect();
+            let is_hit =
+                |id: &NodeId| crash_loops::hit_whole_node(self.snapshot, self.node(*id).name());
+            suspects.iter().filter(is_hit).collect()
         })
     }
 

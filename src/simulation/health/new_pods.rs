@@ -32,6 +32,10 @@ pub(crate) fn is_starting(snapshot: &Snapshot, pod: &Pod) -> bool {
 /// Like [`is_starting`], but it includes a pod that falters, and returns `None` if only the date of
 /// the files would tell.
 pub(crate) fn will_start(snapshot: &Snapshot, pod: &Pod) -> Option<bool> {
+    // Evicted pods can be most of a namespace, and the time of their peers is costly.
+    if pod.is_finished() {
+        return Some(false);
+    }
     let has_time = match health::activity(snapshot, pod) {
         Activity::Starts | Activity::Falters => Some(true),
         Activity::Undated if health::has_unknown_age(snapshot, pod) => None,

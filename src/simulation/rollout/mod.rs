@@ -28,8 +28,9 @@ mod stall;
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use crate::cluster::objects::Pod;
+use crate::cluster::objects::{Pod, PodSpec};
 use crate::document::gap::Gap;
+use crate::gpustack::values::HOSTNAME_LABEL;
 use crate::kubernetes::api_extensions::Extension;
 use crate::kubernetes::health;
 use crate::kubernetes::scheduling::{BrokenSpread, depends_on_other_pods};
@@ -62,6 +63,9 @@ const LARGE_ROLLOUT: usize = 500;
 
 /// The first seeds give a likely, the worst and the best run.
 const RUNS_OF_SIMPLE_ROLLOUT: usize = 3;
+
+/// The most runs that a large cluster gets to find a broken spread.
+const RUNS_OF_ZONE_SPREAD: usize = 24;
 
 /// Budget of one prediction in simulated pods, so that results do not depend on machine speed.
 const MAX_SIMULATED_PODS: usize = 8_000;
@@ -317,6 +321,22 @@ impl<'a> Simulator<'a> {
                 if is_known { max_runs.min(SEEDS_PER_CYCLE) } else { max_runs },
             );
         }
+
+        // Whether a spread over a few zones ends broken depends on the order of the old pods.
+        let is_uniform = |runs: &[RunSummary]| {
+            let is_broken = |run: &RunSummary| run.results[0].broken_spread.is_some();
+            runs.iter().all(|run| is_broken(run) == is_broken(&runs[0]))
+        };
+        if !is_small
+            && !may_vary
+            && plans.iter().any(|plan| spreads_over_zones(&plan.template.spec))
+        {
+            for count in runs.len()..max_runs.min(RUNS_OF_ZONE_SPREAD) {
+                if is_uniform(&runs) {
+                    simulate_until(&mut runs, count + 1);
+                }
+            }
+        }
         runs
     }
 
@@ -386,6 +406,13 @@ impl<'a> Simulator<'a> {
         let plan = |it: &'r Rollout| Plan::new(&self.placement, it, self.pods_in(it));
         rollouts.iter().map(plan).collect()
     }
+}
+
+fn spreads_over_zones(spec: &PodSpec) -> bool {
+    let mut rules = spec.topology_spread_constraints.iter();
+    rules.any(|rule| {
+        rule.when_unsatisfiable == "DoNotSchedule" && rule.topology_key != HOSTNAME_LABEL
+    })
 }
 
 fn range(values: impl Iterator<Item = usize> + Clone) -> RangeInclusive<usize> {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::cluster::objects::{DaemonSet, Pod};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::cache::address_of;
 use crate::kubernetes::workloads::stateful_set::{self, Revision};
 use crate::kubernetes::workloads::{self, replica_set};
 use crate::simulation::apply::rollout::same_template;
@@ -23,12 +24,17 @@ pub(crate) fn split_by_revision<'p>(
         Workload::DaemonSet(set) => current_daemon_revision(set, pods),
         _ => None,
     };
+    // Comparing two different templates is slow, and a ReplicaSet has many pods.
+    let mut is_current = BTreeMap::new();
     pods.iter().partition(|pod| {
         replica_set::is_active(pod)
             && match workload {
                 Workload::Deployment(it) => {
                     let template = workloads::resolve_owner(snapshot, pod).template();
-                    template.is_none_or(|template| same_template(template, &it.spec.template))
+                    template.is_none_or(|template| {
+                        let known = is_current.entry(address_of(template));
+                        *known.or_insert_with(|| same_template(template, &it.spec.template))
+                    })
                 }
                 Workload::StatefulSet(set) => {
                     stateful_set::has_revision(set, Revision::Update, pod)

@@ -21,6 +21,7 @@ const MAX_RIVALS: usize = 200;
 pub(super) struct PendingGroup<'a> {
     pods: Vec<&'a Pod>,
     load: Load<'a>,
+    has_non_resource_needs: bool,
     prospect: Prospect,
 }
 
@@ -65,11 +66,25 @@ pub(super) fn find<'a>(
     let mut movers: Vec<&Pod> = templates.chain(old.map(|pods| pods[0])).collect();
 
     let (mut rivals, mut constrained) = (Vec::new(), Vec::new());
+    // Most groups have one of a few sizes.
+    let mut too_large: Vec<&Load<'_>> = Vec::new();
     for group in groups {
-        if group.prospect == Prospect::MayFit || group.may_fit_on(&vacated, &nodes) {
+        let is_known = too_large.contains(&&group.load);
+        let has_room =
+            !is_known && nodes.iter().any(|node| !vacated.lacks_room_for(node, &group.load));
+        if !is_known && !has_room {
+            too_large.push(&group.load);
+        }
+
+        let incoming = IncomingPod::from_pod(group.pods[0]);
+        // The pods that leave may also have held its volume.
+        let has_chance = has_room || group.has_non_resource_needs;
+        if group.prospect == Prospect::MayFit
+            || has_chance && scheduling::fits_anywhere(&vacated, &incoming, true)
+        {
             movers.push(group.pods[0]);
             rivals.push(group);
-        } else if group.prospect == Prospect::Constrained || group.has_room_on(&vacated, &nodes) {
+        } else if group.prospect == Prospect::Constrained || has_room {
             constrained.push(group);
         }
     }
@@ -106,20 +121,8 @@ impl<'a> PendingGroup<'a> {
         } else {
             Prospect::Constrained
         };
-        Self { pods: pods.to_vec(), load: prepared.load(), prospect }
-    }
-
-    fn has_room_on(&self, placement: &Placement<'_>, nodes: &NodeSet) -> bool {
-        nodes.iter().any(|node| !placement.lacks_room_for(node, &self.load))
-    }
-
-    /// Returns whether a pod fits once `nodes` have been vacated. Their pods may also have held its
-    /// volume.
-    fn may_fit_on(&self, vacated: &Placement<'_>, nodes: &NodeSet) -> bool {
-        let incoming = IncomingPod::from_pod(self.pods[0]);
-        let has_chance =
-            scheduling::has_non_resource_needs(incoming.spec) || self.has_room_on(vacated, nodes);
-        has_chance && scheduling::fits_anywhere(vacated, &incoming, true)
+        let has_non_resource_needs = scheduling::has_non_resource_needs(incoming.spec);
+        Self { pods: pods.to_vec(), load: prepared.load(), has_non_resource_needs, prospect }
     }
 
     fn depends_on(&self, other: &Pod) -> bool {
