@@ -52,18 +52,21 @@ struct Workload {
 impl BusyCluster {
     /// Writes the cluster in the format of `kubectl get … -A -o json`.
     pub fn write(self, out: impl Write) -> io::Result<()> {
+        write_list(self.objects(), out)
+    }
+
+    pub fn objects(self) -> impl Iterator<Item = Value> {
         let classes = ["system-node-critical", "system-cluster-critical"].map(|class| {
             let body = json!({"value": 2_000_000_000});
             object("scheduling.k8s.io/v1", "PriorityClass", "", class, body)
         });
         let teams = (0..self.team_count()).map(team_name).chain(["kube-system".to_owned()]);
-        let objects = classes
+        classes
             .into_iter()
             .chain(teams.flat_map(|team| namespace_with_service_account(&team)))
             .chain((0..self.nodes).map(node))
-            .chain(AGENTS.into_iter().flat_map(|name| self.daemon_set(name)))
-            .chain(self.workloads().into_iter().flat_map(|workload| workload.objects()));
-        write_list(objects, out)
+            .chain(AGENTS.into_iter().flat_map(move |name| self.daemon_set(name)))
+            .chain(self.workloads().into_iter().flat_map(|workload| workload.objects()))
     }
 
     fn team_count(self) -> usize {
@@ -176,7 +179,7 @@ impl SingleReplicaCluster {
     }
 }
 
-fn write_list(objects: impl Iterator<Item = Value>, mut out: impl Write) -> io::Result<()> {
+pub fn write_list(objects: impl Iterator<Item = Value>, mut out: impl Write) -> io::Result<()> {
     write!(out, r#"{{"apiVersion":"v1","kind":"List","items":["#)?;
     for (index, object) in objects.enumerate() {
         write!(out, "{}{object}", if index == 0 { "" } else { ",\n" })?;

@@ -28,18 +28,20 @@ const ROUNDS: usize = 5;
 const MIN_SECONDS: f64 = 3.0;
 
 #[derive(Clone, Copy)]
-struct Usage {
-    seconds: f64,
-    megabytes: f64,
+pub struct Usage {
+    pub seconds: f64,
+    pub megabytes: f64,
+    pub lines: usize,
 }
 
 /// Returns the mean time and the peak memory of as many runs as `MIN_SECONDS` needs.
-fn measure(words: &[&str], file: &Path) -> Usage {
-    let (mut total, mut runs) = (Usage { seconds: 0.0, megabytes: 0.0 }, 0.0);
+pub fn measure(words: &[&str], file: &Path) -> Usage {
+    let (mut total, mut runs) = (Usage { seconds: 0.0, megabytes: 0.0, lines: 0 }, 0.0);
     while total.seconds < MIN_SECONDS {
         let run = tool::run(words, file);
         total.seconds += run.cpu_time.as_secs_f64();
         total.megabytes = total.megabytes.max(run.peak_bytes as f64 / 1e6);
+        total.lines = run.output.lines().count();
         runs += 1.0;
     }
     Usage { seconds: total.seconds / runs, ..total }

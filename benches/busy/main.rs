@@ -1,15 +1,18 @@
 //! Measures commands on realistic busy clusters: `cargo bench --bench busy`.
 //!
-//! The first table shows how time and memory grow (`growth`). The second has the CPU time of other
-//! commands (including reading their file), the time with `-o name` (which skips the search for a
-//! fix), and the number of `unknown` verdicts. `-- growth drain` runs only the named rows. `-- write
-//! NODES FULL SEED` prints a cluster that is FULL percent full, for manual testing.
+//! The first table shows how time and memory grow (`growth`), and the second what an incident costs
+//! (`damage`). The third has the CPU time of other commands (including reading their file), the time
+//! with `-o name` (which skips the search for a fix), and the number of `unknown` verdicts.
+//! `-- growth drain` runs only the named rows. `-- write NODES FULL SEED [dated|damaged]` prints a
+//! cluster that is FULL percent full, for manual testing.
 //! `BASELINE=BINARY` adds a table that compares each question with that binary.
 
 #![allow(clippy::unwrap_used)]
 
 mod cluster;
+mod damage;
 mod growth;
+mod incident;
 #[path = "../../tests/support/switches.rs"]
 mod switches;
 mod tool;
@@ -39,21 +42,29 @@ const MAX_REPETITIONS: usize = 25;
 
 fn main() {
     let words: Vec<String> = std::env::args().skip(1).filter(|word| word != "--bench").collect();
-    if let [write, nodes, full, seed] = words.as_slice()
+    if let [write, nodes, full, seed, state @ ..] = words.as_slice()
         && write == "write"
     {
         let (nodes, full, seed) =
             (nodes.parse().unwrap(), full.parse().unwrap(), seed.parse().unwrap());
-        BusyCluster { nodes, percent_full: full, seed }
-            .write(BufWriter::new(std::io::stdout().lock()))
-            .unwrap();
-        return;
+        let busy = BusyCluster { nodes, percent_full: full, seed };
+        let out = BufWriter::new(std::io::stdout().lock());
+        return match state.first().map(String::as_str) {
+            None | Some("") => busy.write(out).unwrap(),
+            Some(state) => {
+                let objects = incident::apply(busy.objects().collect(), seed, state == "damaged");
+                cluster::write_list(objects.into_iter(), out).unwrap();
+            }
+        };
     }
     let is_selected = |row: &str| words.is_empty() || words.iter().any(|word| word == row);
     let folder = TempDir::new().unwrap();
     let ordinary = |nodes| write_cluster(&folder, BusyCluster { nodes, percent_full: 80, seed: 1 });
     if is_selected("growth") {
         growth::bench(&folder);
+    }
+    if is_selected("damage") {
+        damage::bench(&folder);
     }
     println!("| row | question | CPU time | `-o name` | `unknown` |\n|---|---|---|---|---|");
     if is_selected("drain") {
@@ -117,13 +128,18 @@ fn args_with_nodes<'w>(words: &[&'w str], nodes: &'w [String]) -> Vec<&'w str> {
 }
 
 fn write_cluster(folder: &TempDir, busy: BusyCluster) -> PathBuf {
-    let path =
-        folder.path().join(format!("{}-{}-{}.json", busy.nodes, busy.percent_full, busy.seed));
+    write_cluster_in(folder, busy, "")
+}
+
+/// `state` is the last argument of `write`.
+fn write_cluster_in(folder: &TempDir, busy: BusyCluster, state: &str) -> PathBuf {
+    let name = format!("{}-{}-{}{state}.json", busy.nodes, busy.percent_full, busy.seed);
+    let path = folder.path().join(name);
     if !path.exists() {
         // A subprocess writes it, because the peak memory of a child includes that of its parent.
         let mut writer = Command::new(std::env::current_exe().unwrap());
         let numbers = [busy.nodes as u64, busy.percent_full.into(), busy.seed];
-        writer.arg("write").args(numbers.map(|number| number.to_string()));
+        writer.arg("write").args(numbers.map(|number| number.to_string())).arg(state);
         assert!(writer.stdout(File::create(&path).unwrap()).status().unwrap().success());
     }
     path

@@ -8,6 +8,7 @@ use tempfile::NamedTempFile;
 use wait4::Wait4;
 
 use crate::cluster::{self, BusyCluster, SingleReplicaCluster};
+use crate::incident;
 
 trials! {
     needs [];
@@ -19,6 +20,8 @@ trials! {
     plan_does_not_scan_the_namespace_for_each_moved_pod,
     each_drain_does_not_scan_the_namespace_for_each_finding,
     many_pending_pods_do_not_slow_down_a_plan,
+    an_incident_neither_slows_down_nor_lengthens_an_answer,
+    a_large_cluster_gets_enough_runs_to_break_a_zone_spread,
     name_output_skips_the_search_for_a_fix,
     a_long_plan_says_where_its_search_ends,
     the_time_to_lint_values_grows_linearly,
@@ -92,6 +95,53 @@ fn view_time_is_not_quadratic_in_cluster_size() {
         // Linear growth gives 4, quadratic growth 16.
         let ratio = large / small;
         assert!(ratio < 8.0, "{view}: four times the nodes take {ratio:.1} times as long");
+    }
+}
+
+fn an_incident_neither_slows_down_nor_lengthens_an_answer() {
+    let busy = BusyCluster { nodes: 130, percent_full: 70, seed: 1 };
+    let clusters = [false, true].map(|is_damaged| {
+        let file = NamedTempFile::new().unwrap();
+        let objects = incident::apply(busy.objects().collect(), busy.seed, is_damaged);
+        cluster::write_list(objects.into_iter(), BufWriter::new(&file)).unwrap();
+        file
+    });
+    for question in ["verify", "drain-preflight --each", "node-failure --each", "drain-plan"] {
+        let words: Vec<&str> = question.split(' ').chain(["--fail-on=never"]).collect();
+        let [healthy, damaged] = clusters
+            .each_ref()
+            .map(|cluster| cpu_seconds_of_one_run(&mut plugin_command(&words, cluster), 0));
+        // Sampling every event, or trying each Pending pod in every run, takes over ten times as long.
+        let ratio = damaged / healthy;
+        assert!(ratio < 6.0, "{question} takes {ratio:.1} times as long");
+
+        let output = plugin_command(&words, &clusters[1]).env("COLUMNS", "80").output().unwrap();
+        let page = String::from_utf8(output.stdout).unwrap();
+        assert!(page.lines().count() <= 60, "{page}");
+    }
+}
+
+/// Three replicas over three zones can end in two of them, whatever else the cluster runs.
+fn a_large_cluster_gets_enough_runs_to_break_a_zone_spread() {
+    let busy = BusyCluster { nodes: 130, percent_full: 70, seed: 1 };
+    let document = run_to_document(plugin_command(&["rollout-preflight", "-A"], &write_busy(busy)));
+    let findings = document["findings"].as_array().unwrap();
+    let mut spread: Vec<Value> = busy.objects().filter(|own| own["kind"] == "Deployment").collect();
+    spread.retain(|own| {
+        let rule = &own["spec"]["template"]["spec"]["topologySpreadConstraints"][0];
+        own["spec"]["replicas"] == 3
+            && rule["topologyKey"] == "topology.kubernetes.io/zone"
+            && rule["whenUnsatisfiable"] == "DoNotSchedule"
+    });
+    assert!(spread.len() > 3);
+    for own in spread {
+        let name = &own["metadata"]["name"];
+        let finding = findings.iter().find(|finding| finding["object"]["name"] == *name);
+        assert_eq!(
+            finding.map(|finding| &finding["certainty"]),
+            Some(&"possible".into()),
+            "{name}"
+        );
     }
 }
 

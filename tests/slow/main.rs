@@ -12,6 +12,9 @@ mod support {
 #[path = "../../benches/busy/cluster.rs"]
 mod cluster;
 
+#[path = "../../benches/busy/incident.rs"]
+mod incident;
+
 #[path = "../control_plane/components.rs"]
 mod components;
 #[path = "../support/switches.rs"]
