@@ -21,6 +21,9 @@ use crate::render::style::Tint;
 use crate::render::table::{Cell, Table};
 use crate::render::{each, plans};
 
+/// With more blocked nodes, the default answer has only the steps of the first.
+const MAX_NODES_WITH_STEPS: usize = 2;
+
 impl Report for DrainPlan {
     fn page(&self, options: &PageOptions) -> Page {
         let wide = options.wide;
@@ -136,9 +139,18 @@ fn steps(doc: &DrainPlan, answer: Answer<'_>) -> Vec<Step> {
         let text = "To plan the nodes that serve models, add '--pod-selector=!runtime.gpustack.ai/workload'. `drain --exec` then waits for each load";
         steps.push(Step::new(text, []));
     }
-    steps.extend(remedy_steps(&doc.blocked));
+    let mut shown = doc.blocked.as_slice();
+    let mut others = None;
+    if !answer.options.wide
+        && shown.iter().filter(|node| has_commands(node)).count() > MAX_NODES_WITH_STEPS
+    {
+        let first = shown.iter().position(has_commands).unwrap_or(0);
+        shown = &shown[first..=first];
+        others = Some(Step::new("-o wide has the steps for the other blocked nodes", []));
+    }
+    steps.extend(remedy_steps(shown));
     let mut lasting = Vec::new();
-    for node in &doc.blocked {
+    for node in shown {
         let Some(plan) = node.ways.first() else { continue };
         let heading = format!("To drain {}", node.node);
         steps.extend(plans::steps_with_result(heading, plan, Some(&plan.drain_command)));
@@ -151,7 +163,12 @@ fn steps(doc: &DrainPlan, answer: Answer<'_>) -> Vec<Step> {
     {
         steps.extend(generate_step("prepares the cluster for later drains", answer.options));
     }
+    steps.extend(others);
     steps
+}
+
+fn has_commands(node: &BlockedNode) -> bool {
+    !node.ways.is_empty() || CureStep::commands_of(&node.remedy).script.is_some()
 }
 
 pub(super) fn describe_preparation(plan: &Plan) -> String {

@@ -313,6 +313,19 @@ impl Page {
         })
     }
 
+    /// Lets the first risks keep their block, and the next ones a line. The footer counts the rest.
+    pub(super) fn limit_risks(&mut self, blocks: usize, lines: usize) {
+        let counted = self
+            .risks
+            .iter_mut()
+            .filter(|risk| risk.tint != Tint::Faint && risk.size != Size::Counted);
+        for (index, risk) in counted.enumerate().skip(blocks) {
+            // Nothing else says that a check is missing.
+            let is_named = index < blocks + lines || risk.tint == Tint::Unknown;
+            risk.size = if is_named { Size::Line } else { Size::Counted };
+        }
+    }
+
     pub(super) fn listings(&self) -> impl Iterator<Item = &Listing> {
         self.tables.iter().filter(|listing| !listing.is_empty())
     }

@@ -185,6 +185,16 @@ impl Table {
         self.omitted_rows().len() > 1
     }
 
+    /// Shows at most this many rows, if it has a limit.
+    pub(crate) fn lower_limit(&mut self, rows: usize) {
+        if let Some((limit, _)) = &mut self.limit {
+            *limit = rows.min(*limit);
+        }
+        if let Some(narrow) = &mut self.narrow {
+            narrow.lower_limit(rows);
+        }
+    }
+
     /// Raises the limit by one row. Returns false if all rows are already shown.
     pub(crate) fn show_another_row(&mut self) -> bool {
         let omits_rows = self.omits_rows();

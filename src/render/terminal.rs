@@ -10,6 +10,12 @@ use crate::text::{escape, shell, width, wrap, wrap_command};
 /// Indentation of a risk's body, which is also the width of the severity column.
 const BODY_INDENT: usize = 9;
 
+/// The length of a default answer, however much is broken.
+const MAX_LINES: usize = 60;
+
+/// A narrower terminal gets the answer of this width, with more line breaks.
+const MIN_WIDTH_TO_SHORTEN: usize = 80;
+
 /// Indentation that sets a command apart from prose.
 const COMMAND_INDENT: &str = "  ";
 
@@ -44,6 +50,28 @@ pub fn write(page: &Page, style: &Style, out: &mut dyn Write) -> io::Result<()> 
         terminal.start_paragraph()?;
     }
     footer.iter().try_for_each(|line| terminal.write_tinted("", line, Some(Tint::Faint)))
+}
+
+/// Returns a default answer within [`MAX_LINES`], if it can be. What it drops, `-o wide` still has.
+pub(crate) fn shorten(mut page: Page, style: &Style) -> Page {
+    let style = Style { width: style.width.max(MIN_WIDTH_TO_SHORTEN), ..*style };
+    let count_lines = |page: &Page| {
+        let mut text = Vec::new();
+        write(page, &style, &mut text)
+            .map_or(0, |()| text.iter().filter(|byte| **byte == b'\n').count())
+    };
+    // Steps are never cut, and long ones must not push out everything else.
+    let steps = count_lines(&Page { steps: page.steps.clone(), ..Page::default() });
+    let limit = MAX_LINES + steps.saturating_sub(MAX_LINES / 3);
+    for (blocks, lines, rows) in [(4, 6, 12), (4, 4, 8), (3, 4, 8), (3, 2, 4), (2, 2, 4), (1, 3, 2)]
+    {
+        if count_lines(&page) <= limit {
+            break;
+        }
+        page.limit_risks(blocks, lines);
+        page.tables.iter_mut().for_each(|listing| listing.table.lower_limit(rows));
+    }
+    page
 }
 
 /// Writes the page for a terminal of `height` lines. Its table grows while there is space. If the

@@ -43,8 +43,10 @@ pub(super) fn print_with(
         .filter(|_| matches!(flags.output, Format::Table | Format::Wide) && !flags.no_headers)
     {
         Some(height) => {
-            let page = document.page(&options.with_detail(flags.output == Format::Wide));
-            terminal::write_to_screen(page, &detect_style(flags), height, &mut out)
+            let (style, is_wide) = (detect_style(flags), flags.output == Format::Wide);
+            let page = document.page(&options.with_detail(is_wide));
+            let page = if is_wide { page } else { terminal::shorten(page, &style) };
+            terminal::write_to_screen(page, &style, height, &mut out)
         }
         None => write(document, flags, options, &mut out),
     };
@@ -121,7 +123,7 @@ pub fn write(
         Format::Table | Format::Wide if flags.no_headers => {
             write_rows(&page(flags.output == Format::Wide), &style, out)
         }
-        Format::Table => terminal::write(&page(false), &style, out),
+        Format::Table => terminal::write(&terminal::shorten(page(false), &style), &style, out),
         Format::Wide => terminal::write(&page(true), &style, out),
     }
 }
