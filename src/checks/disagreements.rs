@@ -133,7 +133,8 @@ fn of_budgets(snapshot: &Snapshot) -> Vec<String> {
     let current = analyses.iter().filter(|analysis| !analysis.stale);
     current
         .filter_map(|analysis| {
-            let Ok(BudgetStatus::Computed { healthy, desired, .. }) = analysis.computed else {
+            let Ok(BudgetStatus::Computed { healthy, desired, expected }) = analysis.computed
+            else {
                 return None;
             };
             let (meta, status) = (&analysis.budget.metadata, &analysis.budget.status);
@@ -142,7 +143,8 @@ fn of_budgets(snapshot: &Snapshot) -> Vec<String> {
                     "has currentHealthy {}, but its pods give {healthy}",
                     status.current_healthy
                 )
-            } else if desired != status.desired_healthy {
+            // The controller counts again only when a pod changes, and a scale-up may create none.
+            } else if desired != status.desired_healthy && expected == status.expected_pods {
                 format!(
                     "has desiredHealthy {}, but its spec gives {desired}",
                     status.desired_healthy
@@ -160,6 +162,27 @@ fn of_budgets(snapshot: &Snapshot) -> Vec<String> {
 mod tests {
     use super::*;
     use crate::kubernetes::testing::snapshot;
+
+    #[test]
+    fn a_budget_may_lag_behind_a_scale_up() {
+        let contradictions = |expected: u8| {
+            of_budgets(&snapshot(&format!(
+                "
+{{apiVersion: apps/v1, kind: StatefulSet, metadata: {{name: db, namespace: n, uid: db}}, spec: {{replicas: 4}}}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {{name: db-0, namespace: n, ownerReferences: [{{apiVersion: apps/v1, kind: StatefulSet, name: db, uid: db, controller: true}}]}}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {{name: db, namespace: n, generation: 1}}
+spec: {{maxUnavailable: 1, selector: {{}}}}
+status: {{observedGeneration: 1, currentHealthy: 0, desiredHealthy: 2, expectedPods: {expected}}}"
+            )))
+        };
+        assert_eq!((contradictions(3).len(), contradictions(4).len()), (0, 1));
+    }
 
     /// Returns the contradictions of a Deployment with one Ready pod.
     fn of_deployment(replicas: u8, set_replicas: u8, reported: u8) -> Vec<String> {

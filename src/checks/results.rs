@@ -263,6 +263,7 @@ pub(crate) fn build_header(
             .chain(newer_server_assumption(snapshot))
             .collect(),
         broken_now: Vec::new(),
+        other_dead_nodes: None,
         still_starting: Vec::new(),
         provided: None,
     }

@@ -279,6 +279,8 @@ pub struct Fix {
     pub needs_spread: bool,
     /// Whether each later rollout of its workload is an outage.
     pub stops_in_rollouts: bool,
+    /// The step in words that avoids that outage.
+    pub instead: Option<String>,
     /// Whether it is for one maintenance, and so cures nothing in an audit.
     pub is_temporary: bool,
     pub costs: Vec<Cost>,

@@ -62,6 +62,9 @@ pub struct Header {
     /// outage of DNS, of GPUStack's components or of a webhook on pods. Absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub broken_now: Vec<String>,
+    /// The other nodes that are NotReady, as a clause, unless `broken_now` names them.
+    #[serde(skip)]
+    pub other_dead_nodes: Option<String>,
     /// For a prediction: the workloads, as `namespace/name`, that wait for a starting pod on its
     /// nodes. Absent if there are none.
     #[serde(skip_serializing_if = "Vec::is_empty")]

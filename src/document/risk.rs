@@ -576,6 +576,9 @@ fn describe_outages(fixes: &[&Fix]) -> Vec<String> {
         let subject =
             if fixes.len() == 1 { "It".to_owned() } else { abbreviated_sentence_list(&names, 2) };
         sentences.push(format!("{subject} {is} then down during each rollout"));
+        if let [Fix { instead: Some(step), .. }] = fixes {
+            sentences.push(format!("To avoid that, {step}"));
+        }
     }
 
     let own = fixes.iter().filter(|fix| fix.values.iter().all(|value| !value.is_generated));

@@ -14,9 +14,12 @@ use crate::document::codes::Code;
 use crate::document::finding::ObjectRef;
 use crate::document::finding::Remedy;
 use crate::document::kubectl::CommandBuilder;
-use crate::document::phrasing::{describe_nodes, singular_or_plural};
-use crate::kubernetes::health;
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_sentence_list, describe_nodes, singular_or_plural,
+};
+use crate::gpustack::values::HOSTNAME_LABEL;
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::{health, selectors};
 use crate::simulation::quota_needs::{self, Demand, QuotaNeed};
 use std::collections::BTreeMap;
 
@@ -60,6 +63,34 @@ pub(crate) fn drain<'w>(arguments: impl IntoIterator<Item = &'w str>) -> PlanAct
 
 pub(crate) fn delete_node(node: &str) -> PlanAction {
     PlanAction::DeleteNodes(vec![node.to_owned()])
+}
+
+/// Names the claims whose volume is on a node, as a sentence to append. It is empty without any.
+pub(crate) fn cost_of_deleting(snapshot: &Snapshot, name: &str) -> String {
+    let Some(node) = snapshot.nodes.find("", name) else { return String::new() };
+    let mut claims = Vec::new();
+    for claim in snapshot.claims.loaded() {
+        let volume = snapshot.volumes.find("", &claim.spec.volume_name);
+        let Some(required) = volume.and_then(|volume| volume.spec.node_affinity.required.as_ref())
+        else {
+            continue;
+        };
+        let mut rules =
+            required.node_selector_terms.iter().flat_map(|term| &term.match_expressions);
+        // A driver for local disks has a key of its own, whose value is the node's name.
+        let is_local = rules.any(|rule| rule.key == HOSTNAME_LABEL || rule.values == [name]);
+        if is_local && selectors::matches_node_labels(required, "", &node.metadata.labels) {
+            claims.push(format!("{}/{}", claim.metadata.namespace, claim.metadata.name));
+        }
+    }
+    if claims.is_empty() {
+        return String::new();
+    }
+    format!(
+        ". The data of {} {} is only there, and a pod that needs it starts elsewhere only with a new, empty claim",
+        singular_or_plural(claims.len(), "claim", "claims"),
+        abbreviated_sentence_list(&claims, MAX_LISTED_NAMES)
+    )
 }
 
 /// Removes a label or an annotation from a node. `verb` is `label` or `annotate`.
@@ -152,6 +183,19 @@ pub(crate) fn undo_rollout(
 ) -> Result<PlanAction, Blocker> {
     Owner::of_workload(context, key).cost_of_editing("template")?;
     Ok(PlanAction::UndoRollout(key.into()))
+}
+
+/// Rolls a Deployment back to a revision, unless its owner would revert that or lose track of it.
+pub(crate) fn return_to_revision(
+    context: FixContext<'_>,
+    key: &WorkloadKey,
+    revision: u64,
+) -> Option<PlanAction> {
+    if !matches!(Owner::of_workload(context, key), Owner::Nobody) {
+        return None;
+    }
+    let flag = format!("--to-revision={revision}");
+    Some(kubectl(["rollout", "undo", &key.kubectl_ref(), "-n", &key.namespace, &flag]))
 }
 
 /// Resumes a paused Deployment.
@@ -270,5 +314,6 @@ pub(crate) fn return_of_nodes(
         steps.push(format!("uncordon {} if {its} work is done", describe_nodes(&cordoned)));
         command = Some(kubectl.script(uncordon(cordoned)));
     }
-    (!steps.is_empty()).then(|| Remedy::repair(steps.join(", and ")).with_command(command))
+    let spare_node = Some(nodes.first()?.metadata.name.clone());
+    Some(Remedy { spare_node, ..Remedy::repair(steps.join(", and ")).with_command(command) })
 }

@@ -22,7 +22,7 @@ pub(crate) fn of_event(
     if let Some(remedy) = repair::return_of_nodes(snapshot, &closed, kubectl) {
         let first = &closed[0].metadata.name;
         let why = format!("it needs {first}, which {}", describe_closure(closed[0]));
-        return Some((why, Remedy { spare_node: Some(first.clone()), ..remedy }));
+        return Some((why, remedy));
     }
 
     match pod.blamed_object()? {

@@ -8,6 +8,7 @@ use crate::document::action::{PlanAction, PlanCommand};
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::downtime::{self, Downtime};
+use crate::document::downtime::{OutageKind, OutageSubject};
 use crate::document::finding::{FindingKey, Remedy, RemedyTiming};
 use crate::document::kubectl::CommandBuilder;
 use crate::document::outcome::{DrainOutcome, describe_outcome};
@@ -175,6 +176,9 @@ impl Prover for PlanParts<'_> {
                 && let Some(plan) = plan
             {
                 cure.text = remedy.before_other_steps() + &plan::join_steps(plan);
+                if let Some(name) = own_outage(plan, &hazards) {
+                    cure.text.push_str(&format!(", which takes {name} down"));
+                }
                 parts.push(Part::new(hazards, cure));
                 continue;
             }
@@ -188,6 +192,18 @@ impl Prover for PlanParts<'_> {
         }
         parts
     }
+}
+
+/// Returns the workload of a hazard that a plan leaves without a Ready pod.
+fn own_outage<'p>(plan: &'p Plan, hazards: &[&Hazard]) -> Option<&'p str> {
+    plan.downtime.iter().find_map(|down| match (&down.subject, down.kind) {
+        (OutageSubject::Workload { key, .. }, OutageKind::NoReadyPod)
+            if hazards.iter().any(|hazard| hazard.subject.is(key)) =>
+        {
+            Some(&*key.name)
+        }
+        _ => None,
+    })
 }
 
 /// Returns the risks of a drain whose plans are attached.
@@ -224,14 +240,30 @@ pub(super) fn risks(
             let names = abbreviated_sentence_list(&names, MAX_LISTED_NAMES);
             clauses.push(format!("{names} {is} in its way, too"));
         }
-        let cordon = document.findings.iter().find(|own| own.code == Code::AnotherNodeCordoned);
-        if let (Cause::BlockingBudget, Some(cordon)) = (blocking.cause, cordon) {
-            clauses.push(cordon.message.clone());
+        if blocking.cause == Cause::BlockingBudget {
+            clauses.extend(describe_cordons(document, blocking));
         }
         blocking.text.effect = describe_outcome(nodes, drain.outcome, drain.certainty);
         blocking.text.why = Some(join_clauses(&clauses));
     }
     risks
+}
+
+/// Names the other cordoned nodes, unless the PDB waits for a repair that has nothing to do with them.
+fn describe_cordons(document: &DrainPreflight, blocking: &Risk) -> Option<String> {
+    let (lead, plan) = (blocking.lead()?, document.ways.first());
+    let mut preparation = plan.into_iter().flat_map(|plan| &plan.before);
+    let is_lifted = lead.remedy.spare_node.is_some()
+        || preparation.any(|command| matches!(command.action, PlanAction::Uncordon(_)));
+    if !is_lifted && lead.needs_repair_first() {
+        return None;
+    }
+    let cordons = document.findings.iter().filter(|own| own.code == Code::AnotherNodeCordoned);
+    let names: Vec<String> = cordons.map(|own| own.object.name.clone()).collect();
+    let is = singular_or_plural(names.len(), "is", "are");
+    let nodes = abbreviated_sentence_list(&names, MAX_LISTED_NAMES);
+    (!names.is_empty())
+        .then(|| format!("{nodes} {is} already cordoned, so no replacement is scheduled there"))
 }
 
 impl PlanParts<'_> {

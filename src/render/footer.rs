@@ -23,6 +23,12 @@ impl Answer<'_> {
         let gaps = describe_gaps(decisive, wide).into_iter().skip(usize::from(has_block));
         let mut lines: Vec<String> =
             gaps.map(|gap| format!("Could not check {}, because {}", gap.what, gap.why)).collect();
+        lines.extend(
+            self.header
+                .other_dead_nodes
+                .iter()
+                .map(|dead| format!("Something else is broken now: {dead}")),
+        );
         if wide || self.verdict == Verdict::Safe {
             lines.extend(describe_gaps(minor, wide).iter().map(|gap| {
                 format!("The verdict does not cover {}, because {}", gap.what, gap.why)

@@ -9,16 +9,43 @@ use crate::fail_on_problems;
 use crate::runner::{Formats, Input};
 use crate::short_form::ShortForm;
 
+const HOST: &str = "kubernetes.io/hostname";
+const ZONE: &str = "topology.kubernetes.io/zone";
+
 struct Row {
     name: &'static str,
-    /// Fields of n2.
-    node: Value,
+    /// A merge patch of the cluster's short form.
+    change: Value,
     object: &'static str,
     repair: &'static str,
 }
 
 fn rows() -> Vec<Row> {
-    let row = |name, node, object, repair| Row { name, node, object, repair };
+    let with = |name, change, object, repair| Row { name, change, object, repair };
+    let row = |name, node: Value, object, repair| {
+        with(name, json!({"nodeFields": {"n2": {"object": node}}}), object, repair)
+    };
+    let web = |fields: Value| json!({"run": {"app/web": fields}});
+    let other = |container: Value| json!({"run": {"app/other": {"on": ["n2"], "kind": "DaemonSet", "container": container, "spec": {"nodeSelector": {HOST: "n2"}}}}});
+    let gpu = json!({"resources": {"limits": {"nvidia.com/gpu": "1"}}});
+    let port = json!({"ports": [{"containerPort": 80, "hostPort": 80}]});
+    let mut taken_port = other(port.clone());
+    json_patch::merge(&mut taken_port, &web(json!({"container": port})));
+    let apart = json!({"labelSelector": {"matchLabels": {"app": "other"}}, "topologyKey": HOST});
+    let mut avoided = other(json!({}));
+    let affinity =
+        json!({"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [apart]}});
+    json_patch::merge(&mut avoided, &web(json!({"spec": {"affinity": affinity}})));
+    let mut zonal = other(gpu.clone());
+    let in_zone = json!({"matchExpressions": [{"key": ZONE, "operator": "In", "values": ["a"]}]});
+    let disk = json!({"nfs": {"server": "files"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [in_zone]}}});
+    let [a, b] = ["a", "b"]
+        .map(|zone| json!({"labels": {ZONE: zone}, "allocatable": {"nvidia.com/gpu": "1"}}));
+    json_patch::merge(&mut zonal, &web(json!({"mounts": ["data"]})));
+    json_patch::merge(
+        &mut zonal,
+        &json!({"claims": {"app/data": disk}, "nodeFields": {"n1": a, "n2": a, "n3": b}}),
+    );
     let taint = |key: &str| json!({"taints": [{"key": key, "effect": "NoSchedule"}]});
     let gpus = |installed| json!({"capacity": {"nvidia.com/gpu": installed}, "allocatable": {"nvidia.com/gpu": "0"}});
     let down = json!({"conditions": [{"type": "Ready", "status": "Unknown"}]});
@@ -40,6 +67,10 @@ fn rows() -> Vec<Row> {
             "n2",
             "bring n2 back",
         ),
+        with("room", other(gpu), "enough free nvidia.com/gpu", "a node"),
+        with("room-at-volume", zonal, "enough free nvidia.com/gpu", "a node"),
+        with("host-port", taken_port, "host port", "a node"),
+        with("anti-affinity", avoided, "anti-affinity", "add a node"),
     ]
 }
 
@@ -58,8 +89,9 @@ impl Row {
             web["on"] = json!(["n1", "n1"]);
             web["each"] = json!([{}, {"spec": {"nodeName": null}, "status": {"phase": "Pending", "conditions": [refused]}}]);
         }
-        let form = json!({"nodes": ["n1", "n2", "n3"], "run": {"app/web": web},
-            "nodeFields": {"n1": {"allocatable": gpu}, "n2": {"allocatable": gpu, "object": self.node}}});
+        let mut form = json!({"nodes": ["n1", "n2", "n3"], "run": {"app/web": web},
+            "nodeFields": {"n1": {"allocatable": gpu}, "n2": {"allocatable": gpu}}});
+        json_patch::merge(&mut form, &self.change);
         Input::new(serde_json::from_value::<ShortForm>(form).unwrap().objects_after(&[]))
     }
 

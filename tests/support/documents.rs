@@ -170,6 +170,7 @@ fn document(outcome: DrainOutcome, why: &str) -> DrainPreflight {
         risks: Default::default(),
         header: Header {
             broken_now: Vec::new(),
+            other_dead_nodes: None,
             still_starting: Vec::new(),
             api_version: API_VERSION,
             kind: "DrainPreflight",

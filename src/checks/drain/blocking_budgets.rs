@@ -561,8 +561,6 @@ fn workloads_lacking_members<'a>(
     short.map(|workload| WorkloadPods::find(context.snapshot, &workload.key)).collect()
 }
 
-/// Advises the repair of the members that have used up a PDB's disruptions. A looser PDB would take
-/// a working one down, too.
 /// Returns another node whose cordon keeps a pod of the workload Pending.
 fn cordoned_node_for(context: &CheckContext<'_>, workload: &WorkloadPods<'_>) -> Option<String> {
     let model = &context.trace.model;
@@ -578,6 +576,8 @@ fn cordoned_node_for(context: &CheckContext<'_>, workload: &WorkloadPods<'_>) ->
     Some(node.metadata.name.clone())
 }
 
+/// Advises the repair of the members that have used up a PDB's disruptions. A looser PDB would take
+/// a working one down, too.
 fn repair_members_remedy(context: &CheckContext<'_>, workload: &WorkloadPods<'_>) -> Remedy {
     let key = &workload.key;
     let unready = workload.pods.iter().filter(|pod| !health::is_serving(context.snapshot, pod));

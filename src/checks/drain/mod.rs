@@ -189,7 +189,8 @@ impl CheckContext<'_> {
     /// Returns the remedy for a node whose kubelet is unresponsive.
     fn unresponsive_node_remedy(&self, node: &str) -> Remedy {
         Remedy::repair(format!(
-            "bring {node} back, or delete the node if its machine is lost and off"
+            "bring {node} back, or delete the node if its machine is lost and off{}",
+            repair::cost_of_deleting(self.snapshot, node)
         ))
         .with_command(self.kubectl.script(repair::delete_node(node)))
     }

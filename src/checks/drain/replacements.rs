@@ -501,7 +501,7 @@ pub(super) fn pending_issue(
             )
             .collect(),
         remedy: if pinned {
-            let remedy = volumes::volume_remedy(context, entry, uncordon_helps);
+            let remedy = volumes::volume_remedy(context, entry, best == UncordonRecovery::All);
             match blamed {
                 Some(_) => Remedy { spare_node, ..remedy.with_alternative(another_node) }.into(),
                 None => remedy.into(),
@@ -536,6 +536,11 @@ pub(super) fn pending_issue(
         let mut why = blamed.map_or_else(|| constraint.describe("no other node"), |(why, _)| why);
         if frequency != Frequency::Always {
             why.insert_str(0, "depending on where the other evicted pods go, ");
+        }
+        if let Some((end, _)) = first_pending
+            && worst < best
+        {
+            why.push_str(&format!(". After the uncordon, {}", why_may_stay_pending(trace, end)));
         }
         issue.statement = Some(Statement::new(&issue.message).because(why));
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::catalog::operators;
-use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref};
+use crate::checks::{grade_by_frequency, join_names, new_finding, object_ref, present};
 use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::phrasing::format_age;
@@ -294,9 +294,12 @@ fn unresponsive_node_finding(
     if fault.is_some() {
         message.push_str(&format!(": {fact}"));
     }
+    if let Some(down) = present::summary::down_with_node(context.snapshot, node) {
+        message.push_str(&format!(". {down}"));
+    }
     new_finding(Code::NodeNotResponding, severity, certainty, object_ref("Node", "", node), message)
         .on_node(node)
-        .with_evidence(vec![fact, format!("on the node: {}", join_names(pods))])
+        .with_evidence(vec![fact, format!("it has {}", join_names(pods))])
         .with_consequence(format!(
             "evictions are accepted, and {} waits for pods that no kubelet stops",
             context.drained_by.name()

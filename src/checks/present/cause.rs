@@ -433,11 +433,17 @@ fn describe_return(snapshot: &Snapshot, node: &str) -> String {
     let if_lost = if has_etcd_member && is_awaited {
         format!("remove its etcd member. `node-failure {node}` has the other steps")
     } else if has_etcd_member {
-        "remove its etcd member, and replace the node".to_owned()
+        format!(
+            "remove its etcd member, and replace the node{}",
+            repair::cost_of_deleting(snapshot, node)
+        )
     } else if is_awaited || movable.is_empty() {
         format!("`node-failure {node}` has the steps")
     } else {
-        "make sure that it is off, and delete the Node".to_owned()
+        format!(
+            "make sure that it is off, and delete the Node{}",
+            repair::cost_of_deleting(snapshot, node)
+        )
     };
     format!("bring {node} back{uncordon}. If it is lost, {if_lost}")
 }

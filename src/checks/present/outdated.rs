@@ -4,7 +4,7 @@
 //! page on StatefulSets). `OnDelete` and a paused Deployment replace no pod at all.
 
 use crate::catalog::data_directories::{self, EmptyDirSummary};
-use crate::cluster::objects::{Pod, PodSpec};
+use crate::cluster::objects::{Pod, PodSpec, REVISION_ANNOTATION};
 use crate::document::finding::{Advice, Remedy};
 use crate::document::origin::Fault;
 use crate::fixes::owner::Owner;
@@ -25,9 +25,9 @@ pub(super) fn adjust(state: &WorkloadState<'_, '_>, pod: &Pod, mut cause: RootCa
     let Some(workload) = Workload::find(state.snapshot, &state.key) else { return cause };
     if state.deployment().is_some()
         && !workload.is_paused()
-        && has_working_revision(state, &workload, pod)
+        && let Some(ready) = pod_of_working_revision(state, &workload, pod)
     {
-        return offer_rollback(state, cause);
+        return offer_rollback(state, ready, cause);
     }
     if workload.updates_pods() && !state.stateful_set().is_some_and(stateful_set::is_ordered) {
         return cause;
@@ -50,22 +50,46 @@ pub(super) fn adjust(state: &WorkloadState<'_, '_>, pod: &Pod, mut cause: RootCa
     cause
 }
 
-/// Returns whether a scheduled pod has the current template, and only pods of an older one are Ready.
-fn has_working_revision(state: &WorkloadState<'_, '_>, workload: &Workload, pod: &Pod) -> bool {
+/// Returns a Ready pod of an older template, if a scheduled pod has the current one and none of those
+/// is Ready.
+fn pod_of_working_revision<'a>(
+    state: &WorkloadState<'_, 'a>,
+    workload: &Workload,
+    pod: &Pod,
+) -> Option<&'a Pod> {
     let (current, old) = revision::split_by_revision(state.snapshot, workload, &state.pods);
-    pod.node().is_some()
+    let is_stuck = pod.node().is_some()
         && current.iter().any(|own| own.key() == pod.key())
-        && !current.iter().any(|own| state.facts.is_ready(own))
-        && old.iter().any(|own| state.facts.is_ready(own))
+        && !current.iter().any(|own| state.facts.is_ready(own));
+    if !is_stuck {
+        return None;
+    }
+    old.into_iter()
+        .filter(|own| state.facts.is_ready(own))
+        .max_by_key(|own| revision_of(state, own))
 }
 
-/// It prints no `rollout undo`, because the revision before the current one need not be the Ready one.
-fn offer_rollback(state: &WorkloadState<'_, '_>, mut cause: RootCause) -> RootCause {
-    let text = &mut cause.advice.remedy.text;
-    *text = format!(
-        "roll {} back to its Ready revision, unless the new one has migrated its data. Or {text}",
-        state.key.name
+/// Older snapshots lack the number.
+fn revision_of(state: &WorkloadState<'_, '_>, pod: &Pod) -> Option<u64> {
+    let set = state
+        .snapshot
+        .replica_sets
+        .find(&pod.metadata.namespace, &pod.metadata.controller()?.name)?;
+    set.metadata.annotations.get_str(REVISION_ANNOTATION)?.parse().ok()
+}
+
+/// A plain `rollout undo` would not do, because the previous revision need not be the Ready one.
+fn offer_rollback(state: &WorkloadState<'_, '_>, ready: &Pod, mut cause: RootCause) -> RootCause {
+    let remedy = &mut cause.advice.remedy;
+    remedy.text = format!(
+        "roll {} back to its Ready revision, unless the new one has migrated its data. Or {}",
+        state.key.name, remedy.text
     );
+    if let Some(revision) = revision_of(state, ready)
+        && let Some(undo) = repair::return_to_revision(state.facts.fixes(), &state.key, revision)
+    {
+        *remedy = Remedy::new(&remedy.text).with_command(state.facts.kubectl.script(undo));
+    }
     cause
 }
 

@@ -10,7 +10,9 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::ObjectRef;
 use crate::document::kubectl::CommandBuilder;
-use crate::document::phrasing::{describe_nodes, singular_or_plural};
+use crate::document::phrasing::{
+    MAX_LISTED_NAMES, abbreviated_sentence_list, describe_nodes, singular_or_plural,
+};
 use crate::gpustack::install::Install;
 use crate::kubernetes::control_plane::ControlPlane;
 use crate::kubernetes::health;
@@ -38,12 +40,16 @@ pub(crate) fn for_prediction(
 
     let system_pods = snapshot.pods.loaded_in_namespace("kube-system").iter();
     let dns = system_pods.filter(|pod| Provider::of(pod) == Some(Provider::Dns));
-    lines.extend(describe_down_workloads(snapshot, dns, &mut named));
+    lines.extend(
+        down_workloads(snapshot, dns, &mut named).iter().map(|name| format!("{name} is down")),
+    );
     lines.extend(outages.into_iter().map(|outage| outage.message));
     lines.extend(degraded_etcd(snapshot).map(|etcd| etcd.to_string()));
 
     let local = nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node));
-    lines.extend(describe_down_workloads(snapshot, local, &mut named));
+    lines.extend(
+        down_workloads(snapshot, local, &mut named).iter().map(|name| format!("{name} is down")),
+    );
     if !nodes.is_empty() {
         lines.extend(other_dead_nodes(snapshot, nodes));
     }
@@ -51,7 +57,7 @@ pub(crate) fn for_prediction(
 }
 
 /// Names the nodes that are down, apart from those of an event and those that come or go.
-fn other_dead_nodes(snapshot: &Snapshot, of_event: &[String]) -> Option<String> {
+pub(crate) fn other_dead_nodes(snapshot: &Snapshot, of_event: &[String]) -> Option<String> {
     let dead = snapshot.nodes.loaded().iter().filter(|node| {
         health::is_down(node)
             && !of_event.contains(&node.metadata.name)
@@ -99,8 +105,16 @@ pub(crate) fn degraded_etcd(snapshot: &Snapshot) -> Option<DegradedEtcd> {
     Some(DegradedEtcd { left, all, has_quorum: left == plane.quorum() })
 }
 
-/// Describes the workloads of `pods` that are down, unless they are `named` already.
-fn describe_down_workloads<'a>(
+/// Names the workloads that are down with a node.
+pub(crate) fn down_with_node(snapshot: &Snapshot, node: &str) -> Option<String> {
+    let names = down_workloads(snapshot, snapshot.pods.loaded_on_node(node), &mut BTreeSet::new());
+    let is = singular_or_plural(names.len(), "is", "are");
+    (!names.is_empty())
+        .then(|| format!("{} {is} down", abbreviated_sentence_list(&names, MAX_LISTED_NAMES)))
+}
+
+/// Returns the workloads of `pods` that are down, unless they are `named` already.
+fn down_workloads<'a>(
     snapshot: &Snapshot,
     pods: impl Iterator<Item = &'a Pod>,
     named: &mut BTreeSet<ObjectRef>,
@@ -108,7 +122,7 @@ fn describe_down_workloads<'a>(
     pods.filter(|pod| !health::is_serving(snapshot, pod) && !pod.is_finished() && !pod.is_mirror())
         .filter_map(|pod| workload_key(snapshot, pod))
         .filter(|key| named.insert(workload_ref(key)) && is_down(snapshot, key))
-        .map(|key| format!("{} is down", key.name))
+        .map(|key| key.name.to_string())
         .collect()
 }
 

@@ -181,7 +181,7 @@ Stall::Webhook(name, _) => {
                 .to_owned()
         }
         Stall::DeadNode { node, .. } => {
-            format!("bring {node} back first. If it is lost, make sure that it is off, and delete the Node")
+            format!("bring {node} back first. If it is lost, make sure that it is off, and delete the Node{}", repair::cost_of_deleting(snapshot, node))
         }
         Stall::Finalizer { finalizer, why: Some(_), .. } => {
             format!("first repair the controller that removes finalizer {finalizer}")
@@ -407,10 +407,21 @@ impl Assessment<'_> {
             finding =
                 finding.with_fact("maxUnavailable 0: no old pod stops before a new one is Ready");
         }
-        let advice =
+        let mut advice =
             advice_for_cause(self.fixes(), &rollout.workload, stall, &self.options.request.kubectl)
                 .or_else(|| fix.and_then(|_| self.return_of_dead_nodes(stall)))
                 .or_else(|| fix.map(|fix| self.remedy(rollout, fix)));
+        if let Some(fix) = advice.as_mut().and_then(|advice| advice.fix.as_mut())
+            && key.kind == WorkloadKind::Deployment
+        {
+            fix.instead = match stall {
+                Stall::NoNode(_) => Some(manual.clone()),
+                Stall::HostPort { crashes: false, .. } => {
+                    Some(unplaced::step(Some(&Constraint::HostPort), &key.name))
+                }
+                _ => None,
+            };
+        }
         if *stall == Stall::Deleted {
             // Only a user who names the workload, or changes it, expects a rollout.
             let is_asked = self.options.each.is_none() && !self.restarts_each;

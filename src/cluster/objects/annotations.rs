@@ -37,6 +37,9 @@ pub(crate) const OPENED_ANNOTATION: &str = "gpustack-ha/uncordoned";
 /// An annotation whose only purpose is to make the disruption controller resync a PDB.
 pub(crate) const RESYNC_ANNOTATION: &str = "gpustack-ha/recount";
 
+/// The number of a ReplicaSet in the history of its Deployment.
+pub(crate) const REVISION_ANNOTATION: &str = "deployment.kubernetes.io/revision";
+
 /// Annotations that the rules read. All others are dropped, because some contain whole manifests,
 /// including any sensitive values.
 const RETAINED_ANNOTATIONS: &[&str] = &[
@@ -58,6 +61,7 @@ const RETAINED_ANNOTATIONS: &[&str] = &[
     OPENED_ANNOTATION,
     RECORD_ANNOTATION,
     RESYNC_ANNOTATION,
+    REVISION_ANNOTATION,
     "karpenter.sh/do-not-disrupt",
     LAST_APPLIED_ANNOTATION,
     OPENSHIFT_RELEASE_ANNOTATION,

@@ -473,9 +473,13 @@ fn assess_install<C: ReadOnlyCommand>(
     let _progress = ProgressLine::new("checking the cluster", Instant::now());
     let (mut document, verdict) =
         command.assess_in_context(snapshot, &installations, &request, connection)?;
-    // An answer with a risk has blocks and rows for the workloads of its nodes.
-    let nodes = if verdict == Verdict::Safe { C::event_nodes(&document) } else { Vec::new() };
+    let mut nodes = C::event_nodes(&document);
     if let Some(header) = C::prediction_header(&mut document) {
+        // An answer with a risk opens with that, and has rows for the workloads of its nodes.
+        if verdict != Verdict::Safe && !nodes.is_empty() {
+            header.other_dead_nodes = present::summary::other_dead_nodes(snapshot, &nodes);
+            nodes.clear();
+        }
         if !C::USES_INSTALL {
             installations = install::find(snapshot, None, None);
         }

@@ -4,7 +4,7 @@ namespaces: [app]
 cases:
   a webhook that rejected the last pod also rejects the replacement:
     {ask: [n1], verdict: unsafe, outcome: hangs, exit: 1, findings: [replacement-not-created, pdb-blocks-drain],
-     document: {/headline/todo: "get all pods of web Ready: fix what rejects the pods of web. Then check again. If that cannot wait, let PDB web allow 2 evictions, then drain. With the plan, the drain finishes. web has no Ready pod even after you uncordon the node."}}
+     document: {/headline/todo: "get all pods of web Ready: fix what rejects the pods of web. Then check again. If that cannot wait, let PDB web allow 2 evictions, then drain, which takes web down. With the plan, the drain finishes. web has no Ready pod even after you uncordon the node."}}
   the failure is ignored if the missing ServiceAccount now exists:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-created]}
   the failure counts if ServiceAccounts were not read:

@@ -3,6 +3,7 @@ run:
   shop/web:
     on: [n1, n2]
     container: {image: 'web:1'}
+    replicaSet: {metadata: {annotations: {deployment.kubernetes.io/revision: '4'}}}
     object: {spec: {template: {metadata: {labels: {app: web}}, spec: {containers: [{name: main, image: 'web:2'}]}}}}
 cases:
   the first to-do is the way back:
@@ -10,7 +11,15 @@ cases:
     verdict: at-risk
     exit: 1
     findings: [replicas-not-ready]
-    shows: ['To do: roll web back to its Ready revision', migrated its data, fix what makes web crash]
+    shows: ['To do: roll web back to its Ready revision', migrated its data, fix what makes web crash, kubectl rollout undo deployment/web -n shop --to-revision=4]
+  under Helm the way back is in words:
+    ask: [audit, -n, shop, --with, 'kubectl annotate deployment/web -n shop meta.helm.sh/release-name=shop meta.helm.sh/release-namespace=shop',
+      --with, kubectl label deployment/web -n shop app.kubernetes.io/managed-by=Helm]
+    verdict: at-risk
+    exit: 1
+    findings: [replicas-not-ready]
+    shows: [roll web back to its Ready revision]
+    hides: [rollout undo]
 ---
 apiVersion: apps/v1
 kind: ReplicaSet
