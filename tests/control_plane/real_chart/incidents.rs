@@ -1,4 +1,4 @@
-//! Breaks the operator's chart in six ways. Each time, the answers must open with the cause, and
+//! Breaks the operator's chart in seven ways. Each time, the answers must open with the cause, and
 //! report nothing as broken after the repair.
 
 use std::fs;
@@ -21,6 +21,7 @@ pub fn run(user: &User<'_>) -> Step {
     user.succeed(&format!("{UPGRADE} --install --create-namespace"))?;
     user.wait_until_settled();
     check_faults_improve_nothing(user)?;
+    stop_node_of_webhook(user)?;
     take_host_port(user)?;
 
     upgrade(user, DOCUMENTED_VALUES)?;
@@ -162,6 +163,24 @@ fn stop_node(user: &User<'_>) -> Step {
     paste_command(user, &page)?;
     user.kubelets.power_on(user.api, &node);
     Ok(())
+}
+
+/// With the chart's defaults, the only pod behind Kueue's webhooks dies with its node.
+fn stop_node_of_webhook(user: &User<'_>) -> Step {
+    let (node, create) =
+        (node_of(user, KUEUE)?, "kubectl run probe --image=probe --dry-run=server");
+    user.kubelets.make_unresponsive(user.api, &node);
+    eventually(|| ensure(user.run_silently(create).exit != Some(0), "pods are still admitted"))?;
+
+    let page = expect_cause(user, "placement", &format!("{node} is NotReady"))?;
+    let words: Vec<&str> = page.split_whitespace().collect();
+    ensure(
+        words.join(" ").contains(&format!("To do: bring {node} back")),
+        "another to-do is first",
+    )?;
+    user.kubelets.power_on(user.api, &node);
+    eventually(|| user.succeed(create))?;
+    expect_nothing_broken(user)
 }
 
 /// Three replicas need three of the four nodes, so the third drain hangs.
