@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use crate::api::{has_condition, str_at};
 use crate::harness::{self, Harness};
 use crate::real_chart::incidents::eventually;
-use crate::real_chart::journey::{Step, User, ensure};
+use crate::real_chart::journey::{Step, User, ensure, find_command};
 use crate::{load, sample};
 
 /// Holds the state file for the process of the trial.
@@ -155,9 +155,8 @@ impl Case {
 
         match repair {
             Repair::Paste => {
-                let mut lines = page.lines();
-                let command = lines.find(|line| line.starts_with("  kubectl "));
-                user.succeed(command.ok_or(format!("{namespace}: no command is printed"))?)?;
+                let command = find_command(&page, "kubectl ");
+                user.succeed(&command.ok_or(format!("{namespace}: no command is printed"))?)?;
             }
             Repair::Registry => harness.kubelets.hold_pulls(false),
             Repair::Run(commands) => self.run(user, commands)?,

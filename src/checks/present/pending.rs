@@ -80,7 +80,7 @@ pub(super) fn cause(state: &WorkloadState<'_, '_>, pod: &Pod, is_overdue: bool) 
 
     let explanation = PendingPod { state, pod, unplaced: &unplaced }.explain();
     if let Explanation::InTemplate(reason) = &explanation
-        && let Some(cause) = cause_in_old_pods(state, pod, reason)
+        && let Some(cause) = cause_in_old_pods(state, &unplaced, pod, reason)
     {
         return RootCause { is_stuck: is_overdue, ..cause };
     }
@@ -96,6 +96,7 @@ pub(super) fn cause(state: &WorkloadState<'_, '_>, pod: &Pod, is_overdue: bool) 
 /// would not help, because the old pods keep their rules and their room.
 fn cause_in_old_pods(
     state: &WorkloadState<'_, '_>,
+    unplaced: &UnplacedPod<'_, '_>,
     pod: &Pod,
     reason: &Reason,
 ) -> Option<RootCause> {
@@ -127,7 +128,14 @@ fn cause_in_old_pods(
         );
         fix.costs.push(Cost::Trade(cost));
     }
-    let predicate = format!("has a Pending pod, because {} while the old pods run", reason.why);
+    // With several replicas, the patch costs nothing, and a taint elsewhere does not matter.
+    let why = match unplaced.constraint() {
+        Some(own) if state.desired > 1 && unplaced.blamed_object().is_some() => {
+            own.describe("no node")
+        }
+        _ => reason.why.clone(),
+    };
+    let predicate = format!("has a Pending pod, because {why} while the old pods run");
     Some(RootCause::in_workload(state, Fault::Unschedulable, predicate, fix))
 }
 

@@ -116,6 +116,12 @@ impl<'q> UnplacedPod<'q, '_> {
         matches!(decide_on_node(self.placement, pod, node), Decision::Refused(_))
     }
 
+    /// Returns the rule that rejects it on the node that comes closest.
+    pub(crate) fn constraint(&self) -> Option<Constraint> {
+        let refusals = self.refusals(&self.remaining().collect::<Vec<_>>())?;
+        Constraint::deciding(&refusals.into_iter().map(|(_, why)| why).collect::<Vec<_>>())
+    }
+
     /// Returns the reason, if it lies in one object that the user can change.
     pub(crate) fn blamed_object(&self) -> Option<Unplaced> {
         match self.diagnose()? {
