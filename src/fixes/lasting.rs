@@ -183,9 +183,13 @@ pub(crate) fn uncordon_for(
     if !snapshot.nodes.loaded().iter().any(|node| node.spec.unschedulable) {
         return None;
     }
+    let spec = &pod_template(snapshot, key)?.spec;
     let mut nodes: Vec<&Node> = suitable_nodes(snapshot, key).collect();
     nodes.retain(|node| {
-        node.spec.unschedulable && node.is_ready() && Some(node.metadata.name.as_str()) != stopped
+        node.spec.unschedulable
+            && node.is_ready()
+            && Some(node.metadata.name.as_str()) != stopped
+            && !scheduling::is_too_small(node, spec)
     });
     repair::lift_cordons(snapshot, &nodes)
 }

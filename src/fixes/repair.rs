@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use crate::catalog::drainers;
 use crate::catalog::operators;
 use crate::cluster::objects::ACCEPT_ANNOTATION;
-use crate::cluster::objects::{HorizontalPodAutoscaler, Meta, Node};
+use crate::cluster::objects::{HorizontalPodAutoscaler, Meta, Node, PodSpec};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
 use crate::document::codes::Code;
@@ -18,6 +18,7 @@ use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_sentence_list, describe_nodes, singular_or_plural,
 };
 use crate::gpustack::values::HOSTNAME_LABEL;
+use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::{health, selectors};
 use crate::simulation::quota_needs::{self, Demand, QuotaNeed};
@@ -32,6 +33,14 @@ fn kubectl<'w>(words: impl IntoIterator<Item = &'w str>) -> PlanAction {
 
 pub(crate) fn cordon(nodes: impl IntoIterator<Item = impl Into<String>>) -> PlanAction {
     PlanAction::Cordon(nodes.into_iter().map(Into::into).collect())
+}
+
+/// Advises to keep new pods off nodes that do not run them. Returns `None` without a node.
+pub(crate) fn cordon_defective(nodes: &[String], kubectl: &CommandBuilder) -> Option<Remedy> {
+    (!nodes.is_empty()).then(|| {
+        Remedy::repair(format!("cordon {}", describe_nodes(nodes)))
+            .with_command(kubectl.script(cordon(nodes)))
+    })
 }
 
 pub(crate) fn uncordon(nodes: impl IntoIterator<Item = impl Into<String>>) -> PlanAction {
@@ -276,6 +285,13 @@ fn is_held_by_hand(snapshot: &Snapshot, node: &Node) -> bool {
 /// Returns whether a node is cordoned, down or under pressure, and no controller is about to remove or release it.
 pub(crate) fn can_return(snapshot: &Snapshot, node: &Node) -> bool {
     (node.spec.unschedulable || health::needs_repair(node)) && is_held_by_hand(snapshot, node)
+}
+
+/// Returns whether a node that has returned is of any use to a pod.
+pub(crate) fn could_take(snapshot: &Snapshot, node: &Node, spec: &PodSpec) -> bool {
+    let constraints = NodeConstraints::from_spec(spec).unbound();
+    !scheduling::is_too_small(node, spec)
+        && !matches!(scheduling::could_ever_run(snapshot, node, &constraints), Decision::Refused(_))
 }
 
 /// Advises to bring back such nodes. Returns `None` without a node.

@@ -4,11 +4,8 @@
 //! (`pkg/kubelet/kuberuntime/kuberuntime_manager.go`, doBackOff). Its `restartCount` covers the whole
 //! life of the pod, reboots included, so the length of its last run decides.
 
-use std::collections::BTreeSet;
-
 use crate::cluster::objects::{Container, ContainerExit, ContainerStatus, Pod};
 use crate::cluster::snapshot::Snapshot;
-use crate::kubernetes::workloads::{self, replica_set};
 use crate::kubernetes::{clock, health, probes, startup};
 
 pub(crate) const BACK_OFF: &str = "CrashLoopBackOff";
@@ -28,19 +25,6 @@ pub(crate) fn find<'a>(snapshot: &Snapshot, pod: &'a Pod) -> Option<&'a Containe
     unfinished_containers(pod).find(|status| {
         loops(snapshot, pod, status) && !stopped_with_its_node(snapshot, pod, status)
     })
-}
-
-/// Returns whether a node is the cause of the crash loops on it: all of its pods have one, they
-/// belong to several workloads, and one of those works elsewhere.
-pub(crate) fn hit_whole_node(snapshot: &Snapshot, node: &str) -> bool {
-    let pods = || snapshot.pods.loaded_on_node(node).filter(|pod| replica_set::is_active(pod));
-    if !pods().all(|pod| find(snapshot, pod).is_some()) {
-        return false;
-    }
-    let keys: BTreeSet<_> =
-        pods().filter_map(|pod| workloads::workload_key(snapshot, pod)).collect();
-    let mut peers = keys.iter().flat_map(|key| workloads::pods_of(snapshot, key));
-    keys.len() > 1 && peers.any(|peer| peer.is_ready() && find(snapshot, peer).is_none())
 }
 
 /// Returns the containers of a pod, except those that have succeeded and do not restart.

@@ -39,6 +39,7 @@ pub(crate) mod label_index;
 pub mod leases;
 pub(crate) mod names;
 pub(crate) mod new_pod;
+pub(crate) mod node_defects;
 pub(crate) mod node_lifecycle;
 pub(crate) mod node_plugins;
 pub(crate) mod patience;

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use crate::checks::drain::preflight::{self, DrainRequest};
-use crate::cluster::objects::Node;
+use crate::cluster::objects::{Node, Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
 use crate::document::codes::Code;
@@ -36,8 +36,15 @@ pub(super) fn advise(
         return;
     }
     let mut missing: Vec<&Node> = snapshot.nodes.loaded().iter().collect();
+    let mut evicted: Vec<&Pod> =
+        request.nodes.iter().flat_map(|node| snapshot.pods.loaded_on_node(node)).collect();
+    evicted.retain(|pod| {
+        pod.metadata.controller().is_some_and(|owner| owner.kind != WorkloadKind::DaemonSet)
+    });
     missing.retain(|node| {
-        !request.nodes.contains(&node.metadata.name) && repair::can_return(snapshot, node)
+        !request.nodes.contains(&node.metadata.name)
+            && repair::can_return(snapshot, node)
+            && evicted.iter().any(|pod| repair::could_take(snapshot, node, &pod.spec))
     });
     let Some(remedy) = repair::return_of_nodes(snapshot, &missing, &request.kubectl) else {
         return;

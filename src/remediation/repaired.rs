@@ -185,7 +185,7 @@ impl Faults {
         }
     }
 
-    /// Returns the fault of the node or the Service whose repair is the remedy of a problem.
+    /// Returns the fault of the node, Service or Secret whose repair is the remedy of a problem.
     fn root_of(&self, problem: &Problem) -> Option<&Finding> {
         let remedy = &problem.finding.remedy;
         self.0.iter().filter(|fault| fault.affects_verdict()).find(|fault| {
@@ -196,6 +196,7 @@ impl Faults {
                 Some(Origin { fault: Fault::NoBackend, object, .. }) => {
                     remedy.broken_service.as_deref() == Some(object)
                 }
+                Some(Origin { fault: Fault::Config, .. }) => remedy.text == fault.remedy.text,
                 _ => false,
             }
         })

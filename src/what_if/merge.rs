@@ -225,6 +225,7 @@ fn template_with_manifest_digest(
     }
     template.metadata.security = SecurityFacts::default().with_template(manifest);
     template.metadata.reloader.clone_from(&old.metadata.reloader);
+    template.metadata.needs.clone_from(&old.metadata.needs);
     template.metadata.restarted_at.clone_from(&old.metadata.restarted_at);
     // The digest skips this annotation, because it is usually set by hand.
     if manifest["metadata"]["annotations"][RESTARTED_AT]

@@ -181,9 +181,14 @@ impl CheckContext<'_> {
 
     /// Advises repairing the existing fault that keeps replacements from becoming Ready.
     fn repair_remedy(&self, why: &NeverReady) -> Remedy {
-        Remedy::repair(format!("repair {}", why.broken)).with_command(
-            self.kubectl.read_only_script(["get", "pods", "-n", &why.namespace, "-o", "wide"]),
-        )
+        Remedy::repair(why.step.clone()).with_command(self.kubectl.read_only_script([
+            "get",
+            "pods",
+            "-n",
+            &why.namespace,
+            "-o",
+            "wide",
+        ]))
     }
 
     /// Returns the remedy for a node whose kubelet is unresponsive.

@@ -9,14 +9,13 @@ use crate::document::codes::Code;
 use crate::document::drained_by::NODE_PLACEHOLDER;
 use crate::document::finding::{Advice, Remedy, Severity};
 use crate::document::fix::script_of;
-use crate::document::phrasing::describe_nodes;
 use crate::document::phrasing::{abbreviated_sentence_list, capitalize};
 use crate::document::script::Script;
 use crate::document::statement::Statement;
 use crate::fixes::{lasting, repair, unplaced};
 use crate::kubernetes::accelerators::is_accelerator;
-use crate::kubernetes::crash_loops;
 use crate::kubernetes::health;
+use crate::kubernetes::node_defects;
 use crate::kubernetes::scheduling::{Constraint, NodeSet, Rejection, UnplacedPod};
 use crate::kubernetes::workloads::{self, Owner, WorkloadKey, stateful_set};
 use crate::simulation::eviction::ids::{ControllerId, ReplacementId, WorkloadId};
@@ -60,17 +59,12 @@ pub(super) fn not_running_issue(
     let names =
         |nodes: &NodeSet| abbreviated_sentence_list(&Vec::from_iter(nodes.iter().map(name)), 2);
     let all = names(&reasons.values().flat_map(NodeSet::iter).collect());
-    let mut crashing = Vec::from_iter(reasons.values().flat_map(NodeSet::iter).map(name));
-    crashing.retain(|node| crash_loops::hit_whole_node(context.snapshot, node));
-    let remedy = if crashing.is_empty() {
-        Remedy::new(format!(
-            "fix that on {all}, or keep {} away from there. Then check again",
-            entry.key.name
-        ))
-    } else {
-        Remedy::repair(format!("cordon {}", describe_nodes(&crashing)))
-            .with_command(context.kubectl.script(repair::cordon(&crashing)))
-    };
+    let mut defective = Vec::from_iter(reasons.values().flat_map(NodeSet::iter).map(name));
+    defective.retain(|node| node_defects::find(context.snapshot, node).is_some());
+    let remedy = repair::cordon_defective(&defective, context.kubectl).unwrap_or_else(|| {
+        let name = &entry.key.name;
+        Remedy::new(format!("fix that on {all}, or keep {name} away from there. Then check again"))
+    });
     let reasons: Vec<(String, &str)> =
         reasons.iter().map(|(why, nodes)| (names(nodes), *why)).collect();
     let is_risk = model

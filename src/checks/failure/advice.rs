@@ -10,6 +10,7 @@ use crate::fixes::node_label;
 use crate::fixes::{FixContext, lasting, recommended, spread, unplaced};
 use crate::gpustack::models::{self, MODEL_KIND};
 use crate::kubernetes::node_lifecycle::lost_zone;
+use crate::kubernetes::readiness::MissingConfig;
 use crate::kubernetes::scheduling::{IncomingPod, UnplacedPod};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::health::{WorkloadPods, is_starting};
@@ -126,6 +127,12 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
             format!("add a node outside zone {zone} that can run {name}")
         }
         Cause::Unschedulable => format!("add a node like the failed one, in its zone, for {name}"),
+        Cause::NotRunning
+            if let Some(missing) =
+                MissingConfig::needed_by(context.snapshot, &super::severity::key_of(row)) =>
+        {
+            return Remedy::repair(missing.step());
+        }
         Cause::NotRunning => format!("remove what keeps a new pod of {name} from running"),
         Cause::Quota => {
             format!("raise the quota of namespace {} by one pod of {name}", row.namespace)

@@ -173,8 +173,9 @@ fn add_unschedulable_workloads(
     let node = model.placement.node(id).name();
     let list = abbreviated_sentence_list(&names, MAX_LISTED_NAMES);
     finding.evidence.insert(0, format!("no other node can run a new pod of {list}"));
+    let cost = fixes::repair::cost_of_deleting(context.snapshot, node);
     finding.with_remedy(Remedy::new(format!(
-        "bring {node} back. If it is lost, make sure that it is off, taint it out-of-service, and add a node that can run {list}"
+        "bring {node} back. If it is lost, make sure that it is off, taint it out-of-service, and add a node that can run {list}{cost}"
     )))
 }
 
@@ -201,9 +202,12 @@ fn stranded_workloads_finding(context: &FailureContext<'_>, id: NodeId) -> Optio
     let list = abbreviated_sentence_list(&names, MAX_LISTED_NAMES);
     let is = singular_or_plural(names.len(), "is", "are");
     let message = format!("{node} does not respond, and {list} {is} down");
+    let cost = fixes::repair::cost_of_deleting(context.snapshot, node);
     let finding = not_responding(node, Severity::Unsafe, message, std::iter::empty())
         .with_fact(format!("no other node can run a new pod of {list}"))
-        .with_remedy(Remedy::new(format!("bring {node} back, or add a node that can run {list}")));
+        .with_remedy(Remedy::new(format!(
+            "bring {node} back, or add a node that can run {list}{cost}"
+        )));
     Some(finding)
 }
 

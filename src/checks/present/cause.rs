@@ -13,6 +13,8 @@ use crate::fixes::{lasting, repair, scale};
 use crate::kubernetes::clock;
 use crate::kubernetes::crash_loops;
 use crate::kubernetes::health::{self, Activity, PodFault, StartStep};
+use crate::kubernetes::node_defects::{self, NodeDefect};
+use crate::kubernetes::readiness::MissingConfig;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::health::WorkloadPods;
 
@@ -94,16 +96,24 @@ impl RootCause {
         Self::new(Fault::NodeDown, object_ref("Node", "", node), predicate, remedy)
     }
 
-    fn crashing_node(facts: &ClusterFacts<'_>, node: &str) -> Self {
+    fn defective_node(facts: &ClusterFacts<'_>, node: &str, defect: NodeDefect<'_>) -> Self {
+        let (predicate, step) = match defect {
+            NodeDefect::CrashLoops => (
+                "has only pods that crash-loop, although they work elsewhere".to_owned(),
+                format!("drain {node}, and find out why no pod runs there"),
+            ),
+            NodeDefect::Agent(agent) => (
+                format!("starts no new pod, probably because {} fails there", agent.metadata.name),
+                format!("repair pod {}/{}", agent.metadata.namespace, agent.metadata.name),
+            ),
+        };
         let found = facts.snapshot.nodes.find("", node);
-        let step = format!("drain {node}, and find out why no pod runs there");
         let remedy = if found.is_some_and(|node| node.spec.unschedulable) {
             inspect(facts, step, &["describe", "node", node])
         } else {
             Remedy::new(format!("cordon {node}, so that it takes no new pod. Then {step}"))
                 .with_command(facts.kubectl.script(repair::cordon([node])))
         };
-        let predicate = "has only pods that crash-loop, although they work elsewhere";
         Self::new(Fault::NodeCondition, object_ref("Node", "", node), predicate, remedy)
     }
 
@@ -201,10 +211,11 @@ impl RootCause {
         let (fault, predicate, step) = match fault {
             PodFault::NodeDown { node } => return Self::node_down(facts, node),
             PodFault::HostPort => return Self::host_port(state, pod),
-            PodFault::Crash { .. }
-                if crash_loops::hit_whole_node(facts.snapshot, &pod.node_name) =>
+            _ if let Some(node) = pod.node()
+                && let Some(defect) = node_defects::find(facts.snapshot, node)
+                && defect.explains(facts.snapshot, pod) =>
             {
-                return Self::crashing_node(facts, &pod.node_name);
+                return Self::defective_node(facts, node, defect);
             }
             PodFault::Crash { container }
                 if let Some((probe, limit)) =
@@ -267,10 +278,14 @@ impl RootCause {
                         waiting.message.clause()
                     }
                 });
+                let step = match MissingConfig::reported_by(facts.snapshot, pod) {
+                    Some(missing) => missing.step(),
+                    None => format!("create what is missing, or fix the configuration of {name}"),
+                };
                 (
                     Fault::Config,
                     format!("cannot start a container ({})", why.unwrap_or_default()),
-                    format!("create what is missing, or fix the configuration of {name}"),
+                    step,
                 )
             }
             PodFault::Unschedulable => return super::pending::cause(state, pod, true),

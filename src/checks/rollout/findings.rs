@@ -17,10 +17,10 @@ use crate::fixes::strategy::{self, Patch};
 use crate::fixes::{Blocker, Cost, Fix, FixContext, lasting, recommended, repair};
 use crate::gpustack::values::Field;
 use crate::gpustack::{install, values};
-use crate::kubernetes::new_pod::Stage;
+use crate::kubernetes::readiness::MissingConfig;
 use crate::kubernetes::scheduling::{BrokenSpread, Constraint};
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::kubernetes::{admission, health};
+use crate::kubernetes::{admission, health, node_defects};
 use crate::simulation::frequency::Frequency;
 use crate::simulation::quota_needs::{self, Demand};
 use crate::simulation::rollout::{NoNode, Predicted, Rollout, Stall, Strategy, Workload};
@@ -169,11 +169,9 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
         Stall::Webhook(name, _) if awaited_service(snapshot, stall).is_some_and(|service| is_missing(&service)) => {
             format!("restore the Service of webhook {name}, or delete the webhook if it was uninstalled")
         }
-        Stall::Webhook(name, Stage::Workload | Stage::Revision) => { format!("bring up the pods that serve webhook {name}, or exempt this namespace from it") }
-Stall::Webhook(name, _) => {
-            format!("bring up the pods that serve webhook {name}, or exempt these pods from it")
-        }
+        Stall::Webhook(name, _) => format!("bring up the pods that serve webhook {name}. An exemption from it also works, but skips its checks"),
         Stall::FailingWebhook(failure) => failure.repair(),
+        Stall::NotRunning(_) if let Some(missing) = MissingConfig::needed_by(snapshot, &workload.key()) => missing.step(),
         Stall::NotRunning(_) => "repair what keeps the new pod from running".to_owned(),
         Stall::ShortProbe(_) => "give it a startup probe that allows its whole start".to_owned(),
         Stall::NeedsLease(_) => {
@@ -409,7 +407,8 @@ impl Assessment<'_> {
         }
         let mut advice =
             advice_for_cause(self.fixes(), &rollout.workload, stall, &self.options.request.kubectl)
-                .or_else(|| fix.and_then(|_| self.return_of_dead_nodes(stall)))
+                .or_else(|| self.cordon_of_defective_nodes(rollout, stall))
+                .or_else(|| fix.and_then(|_| self.return_of_dead_nodes(rollout, stall)))
                 .or_else(|| fix.map(|fix| self.remedy(rollout, fix)));
         if let Some(fix) = advice.as_mut().and_then(|advice| advice.fix.as_mut())
             && key.kind == WorkloadKind::Deployment
@@ -433,13 +432,34 @@ impl Assessment<'_> {
         Some(finding.with_remedy(advice.unwrap_or_else(|| manual.into())))
     }
 
+    /// Advises on a new pod that may land on a node that runs none.
+    fn cordon_of_defective_nodes(&self, rollout: &Rollout, stall: &Stall) -> Option<Advice> {
+        let key = rollout.key();
+        if !matches!(stall, Stall::NotRunning(_))
+            || key.kind == WorkloadKind::DaemonSet
+            || rollout.missing.is_some()
+            || MissingConfig::needed_by(self.snapshot, &key).is_some()
+        {
+            return None;
+        }
+        let spec = &rollout.workload.template().spec;
+        let nodes = node_defects::all(self.snapshot)
+            .filter_map(|(name, _)| self.snapshot.nodes.find("", name))
+            .filter(|node| {
+                !node.spec.unschedulable && repair::could_take(self.snapshot, node, spec)
+            });
+        let names: Vec<String> = nodes.map(|node| node.metadata.name.clone()).collect();
+        repair::cordon_defective(&names, &self.options.request.kubectl).map(Advice::from)
+    }
+
     /// Advises on a new pod that does not run while nodes are down. A patch would only stop its old one.
-    fn return_of_dead_nodes(&self, stall: &Stall) -> Option<Advice> {
+    fn return_of_dead_nodes(&self, rollout: &Rollout, stall: &Stall) -> Option<Advice> {
         if !matches!(stall, Stall::NotRunning(_) | Stall::Broken(_)) {
             return None;
         }
-        let down: Vec<_> =
-            self.snapshot.nodes.loaded().iter().filter(|node| health::is_down(node)).collect();
+        let spec = &rollout.workload.template().spec;
+        let mut down: Vec<_> = self.snapshot.nodes.loaded().iter().collect();
+        down.retain(|node| health::is_down(node) && repair::could_take(self.snapshot, node, spec));
         repair::return_of_nodes(self.snapshot, &down, &self.options.request.kubectl)
             .map(Advice::from)
     }

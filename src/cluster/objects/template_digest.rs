@@ -220,6 +220,7 @@ impl PodTemplate {
             self.metadata.reloader =
                 ReloaderFacts::if_annotated(workload.annotations.retained(), template)
                     .map(Box::new);
+            self.metadata.needs = super::template_facts::required_config(template);
         }
         self.metadata.digest.finish(workload);
     }

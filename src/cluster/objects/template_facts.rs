@@ -1,5 +1,7 @@
 //! The facts about a pod template that rules need from fields which snapshots drop.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
 
 use super::slim::{Slim, slim};
@@ -82,6 +84,14 @@ impl ReloaderFacts {
         let reads = sources.map(|(kind, name, _)| format!("{kind}/{name}")).collect();
         Self { annotations: reloader_annotations(of_workload, template), reads }
     }
+}
+
+/// Returns the Secrets and ConfigMaps without which no pod of a template starts, as `Secret/NAME`.
+pub(super) fn required_config(template: &Value) -> Vec<String> {
+    let sources = config_sources(&template["spec"]).into_iter();
+    let required = sources.filter(|(_, _, source)| source["optional"] != true);
+    let names: BTreeSet<_> = required.map(|(kind, name, _)| (kind, name)).collect();
+    names.into_iter().map(|(kind, name)| format!("{kind}/{name}")).collect()
 }
 
 /// Returns the kind and the name of each Secret and ConfigMap in a pod spec, with its reference.

@@ -104,8 +104,14 @@ pub(crate) fn assess<'a, 's: 'a>(placement: &Placement<'s>, new: &NewPod<'a, '_>
 fn never_ready(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> Option<NeverReady> {
     let siblings = if new.is_like_peers() { new.peers } else { &[] };
     readiness::gate_controller_down(snapshot, new.pod.spec)
+        .or_else(|| missing_config(snapshot, new))
         .or_else(|| readiness::container_config_error(siblings.iter().copied()))
         .or_else(|| template_fault(new))
+}
+
+fn missing_config(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> Option<NeverReady> {
+    let missing = readiness::MissingConfig::needed_by(snapshot, new.workload)?;
+    new.keeps_template().then(|| missing.keeps_from_starting())
 }
 
 fn template_fault(new: &NewPod<'_, '_>) -> Option<NeverReady> {
@@ -117,7 +123,7 @@ fn template_fault(new: &NewPod<'_, '_>) -> Option<NeverReady> {
     let WorkloadKey { namespace, name, .. } = new.workload;
     Some(NeverReady {
         reason,
-        broken: format!("the template of {name}"),
+        step: format!("repair the template of {name}"),
         namespace: namespace.clone(),
     })
 }

@@ -5,7 +5,7 @@
 //! [`obstacles`] runs them all. Several use the old pod's node as evidence of what the pod needs.
 
 mod attachers;
-mod crashing_nodes;
+mod defective_nodes;
 mod drivers;
 mod images;
 mod kubelet_admission;
@@ -46,7 +46,7 @@ pub(super) fn obstacles(placement: &Placement<'_>, new: &NewPod<'_, '_>) -> Vec<
     if may_move {
         obstacles.extend(taint_eviction::obstacles(placement, incoming));
         obstacles.extend(not_ready::obstacles(placement));
-        obstacles.extend(crashing_nodes::obstacles(placement));
+        obstacles.extend(defective_nodes::obstacles(placement));
         obstacles.extend(node_deletion::obstacles(placement));
     }
     obstacles.extend(kubelet_admission::obstacles(placement, incoming));

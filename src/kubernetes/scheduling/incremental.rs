@@ -68,7 +68,7 @@ impl<'a> Placement<'a> {
                 index.nodes[usize::from(*pod) - index.first] = node_index;
             }
         }
-        initial.crashing_nodes.take();
+        initial.defective_nodes.take();
         initial.generations.push(nodes);
         // A new identity invalidates the results that prepared pods have cached.
         initial.origin = Arc::default();

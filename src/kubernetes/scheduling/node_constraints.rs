@@ -30,6 +30,11 @@ impl NodeConstraints {
         }
     }
 
+    /// Drops the node name, which a running pod has and its replacement does not.
+    pub(crate) fn unbound(self) -> Self {
+        Self { name: None, ..self }
+    }
+
     /// Returns whether both the node selector and the required node affinity match a node
     /// (`k8s.io/component-helpers/scheduling/corev1/nodeaffinity/nodeaffinity.go`,
     /// GetRequiredNodeAffinity).

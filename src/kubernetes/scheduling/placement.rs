@@ -4,6 +4,7 @@
 //! nodes that it changed, copy-on-write. Its change log tells caches which nodes differ from
 //! an earlier version.
 
+use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, LazyLock, OnceLock};
 
@@ -13,8 +14,8 @@ use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{LabelSelector, Node, NodeCondition, Pod};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 use crate::kubernetes::cache::Cache;
-use crate::kubernetes::crash_loops;
 use crate::kubernetes::label_index::LabelIndex;
+use crate::kubernetes::node_defects;
 use crate::kubernetes::node_lifecycle::NodeHealth;
 use crate::kubernetes::versions::{KubernetesVersion, NUMERIC_TOLERATIONS};
 
@@ -54,7 +55,7 @@ pub(super) struct InitialState<'a> {
     /// For each CSI driver, the nodes on which it is registered.
     pub(super) drivers: OnceLock<HashMap<String, NodeSet>>,
     nodes_by_image: OnceLock<HashMap<String, NodeSet>>,
-    pub(super) crashing_nodes: OnceLock<NodeSet>,
+    pub(super) defective_nodes: OnceLock<BTreeMap<&'static str, NodeSet>>,
     pub(super) decisions: Cache<DecisionCache>,
     pub(super) changed_decisions: Cache<ChangedDecisionCache>,
     /// The nodes changed by each call to [`Placement::advance_to`]. Its length is the generation.
@@ -170,7 +171,7 @@ impl<'a> Placement<'a> {
             domain_numbers: Cache::default(),
             drivers: OnceLock::new(),
             nodes_by_image: OnceLock::new(),
-            crashing_nodes: OnceLock::new(),
+            defective_nodes: OnceLock::new(),
             ready: nodes_where(&|node| node.node.is_ready()),
             unreachable: nodes
                 .iter()
@@ -332,15 +333,16 @@ impl<'a> Placement<'a> {
         })
     }
 
-    /// Returns the nodes on which every pod of the snapshot crash-loops.
-    pub(crate) fn crashing_nodes(&self) -> &NodeSet {
-        self.initial.crashing_nodes.get_or_init(|| {
-            let pods = &self.snapshot.pods;
-            let restarted = pods.cached_unready_pods(|pod: &Pod| pod.status.has_restarted());
-            let suspects: NodeSet = restarted.filter_map(|pod| self.node_id(pod.node()?)).collect();
-            let is_hit =
-                |id: &NodeId| crash_loops::hit_whole_node(self.snapshot, self.node(*id).name());
-            suspects.iter().filter(is_hit).collect()
+    /// Returns the Ready nodes that run no new pod, by the description of their defect.
+    pub(crate) fn defective_nodes(&self) -> &BTreeMap<&'static str, NodeSet> {
+        self.initial.defective_nodes.get_or_init(|| {
+            let mut nodes: BTreeMap<_, NodeSet> = BTreeMap::new();
+            for (name, defect) in node_defects::all(self.snapshot) {
+                if let Some(id) = self.node_id(name) {
+                    nodes.entry(defect.describe()).or_default().insert(id);
+                }
+            }
+            nodes
         })
     }
 

@@ -175,9 +175,17 @@ pub(super) fn describe_others(
     others: &[&Problem],
     occasion: Occasion<'_>,
 ) -> Vec<String> {
+    // A rollout that stalls for another reason needs its own message.
+    let has_own_cause = |problem: &Problem| {
+        let why =
+            |problem: &Problem| problem.finding.statement.as_ref().and_then(|own| own.why.clone());
+        matches!(problem.code, Code::RolloutStalls | Code::RolloutRejected)
+            && (why(lead).is_none() || why(problem) != why(lead))
+    };
     let mut groups: Vec<Vec<&Problem>> = Vec::new();
     for other in others {
-        match groups.iter_mut().find(|group| is_alike(group[0], other)) {
+        let fits = |first| is_alike(first, other) && has_own_cause(first) == has_own_cause(other);
+        match groups.iter_mut().find(|group| fits(group[0])) {
             Some(group) => group.push(other),
             None => groups.push(vec![other]),
         }
@@ -185,17 +193,9 @@ pub(super) fn describe_others(
 
     let mut sentences = Vec::new();
     for group in groups {
-        // A rollout that stalls for another reason needs its own message.
-        let has_own_cause = |problem: &&Problem| {
-            let why = |problem: &Problem| {
-                problem.finding.statement.as_ref().and_then(|own| own.why.clone())
-            };
-            matches!(problem.code, Code::RolloutStalls | Code::RolloutRejected)
-                && (why(lead).is_none() || why(problem) != why(lead))
-        };
         let is_unlike_lead =
             matches!(Effect::of(group[0]), Effect::Other(code) if code != lead.code);
-        if !is_unlike_lead && !group.iter().any(has_own_cause) {
+        if !is_unlike_lead && !has_own_cause(group[0]) {
             let effect = describe_effect(&group, occasion);
             let is_same_risk = matches!(Effect::of(group[0]), Effect::Other(_));
             sentences.push(if is_same_risk {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::catalog::operators;
 use crate::checks::present;
-use crate::cluster::objects::Node;
+use crate::cluster::objects::{Node, Pod};
 use crate::document::audit::{EventKind, Problem};
 use crate::document::codes::Code;
 use crate::document::cure_step::CureStep;
@@ -320,15 +320,17 @@ fn missing_nodes<'a>(context: FixContext<'a>, hazard: &Hazard) -> Vec<&'a Node> 
         return Vec::new();
     }
 
-    let unready: Vec<Option<&str>> = lasting::pods_of(snapshot, &key)
-        .filter(|pod| !health::has_worked(pod))
-        .map(|pod| pod.node())
-        .collect();
+    let mut unready: Vec<&Pod> = lasting::pods_of(snapshot, &key).collect();
+    unready.retain(|pod| !health::has_worked(pod));
     let mut nodes: Vec<&Node> = snapshot.nodes.loaded().iter().collect();
     nodes.retain(|node| {
-        let name = Some(node.metadata.name.as_str());
-        let is_awaited = unready.contains(&None) || !node.is_ready() && unready.contains(&name);
-        is_awaited && name != lead.node.as_deref() && repair::can_return(snapshot, node)
+        let awaits = |pod: &&Pod| match pod.node() {
+            Some(name) => name == node.metadata.name && !node.is_ready(),
+            None => repair::could_take(snapshot, node, &pod.spec),
+        };
+        lead.node.as_ref() != Some(&node.metadata.name)
+            && repair::can_return(snapshot, node)
+            && unready.iter().any(awaits)
     });
     nodes
 }

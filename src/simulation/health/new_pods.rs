@@ -10,7 +10,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::health::{self, Activity, PodFault, StartStep};
 use crate::kubernetes::new_pod::Admission;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeConstraints, Placement};
-use crate::kubernetes::{clock, crash_loops, patience, workloads};
+use crate::kubernetes::{clock, crash_loops, node_defects, patience, workloads};
 
 use super::{Health, Progress, Symptom, WorkloadPods, daemon_sets};
 
@@ -158,7 +158,8 @@ impl WorkloadPods<'_> {
             health::is_down(node)
                 || health::pressure(node).is_some()
                 || health::lacks_network(snapshot, node)
-                || crash_loops::hit_whole_node(snapshot, &node.metadata.name)
+                || node_defects::find(snapshot, &node.metadata.name)
+                    .is_some_and(|defect| defect.explains(snapshot, pod))
         });
         if pod.metadata.is_terminating() || health::is_queued(pod) || is_node_impaired {
             return None;

@@ -568,7 +568,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         let unready = started.clone().find(|pod| !pod.is_ready())?;
         (!started.clone().any(|pod| pod.is_ready())).then(|| NeverReady {
             reason: format!("it has the template of {}, which is not Ready", unready.metadata.name),
-            broken: format!("the rollout of {}", owner_name(owner)),
+            step: format!("repair the rollout of {}", owner_name(owner)),
             namespace: pod.metadata.namespace.to_string(),
         })
     }

@@ -1,0 +1,80 @@
+//! Recognizes a Ready node that runs no new pod. No condition or taint shows that, so the scheduler
+//! keeps using the node.
+
+use std::collections::BTreeSet;
+
+use crate::cluster::objects::{Pod, WorkloadKind};
+use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::crash_loops;
+use crate::kubernetes::health::{self, PodFault};
+use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum NodeDefect<'a> {
+    /// All pods crash-loop, as with a broken runtime or disk.
+    CrashLoops,
+    /// This pod of a DaemonSet fails, and other pods get no sandbox, as with a network plugin
+    /// (`pkg/kubelet/kuberuntime/kuberuntime_sandbox.go`, createPodSandbox).
+    Agent(&'a Pod),
+}
+
+impl NodeDefect<'_> {
+    /// Returns whether the fault of a pod on the node comes from this defect.
+    pub(crate) fn explains(self, snapshot: &Snapshot, pod: &Pod) -> bool {
+        match self {
+            Self::CrashLoops => true,
+            Self::Agent(agent) => agent.key() == pod.key() || lacks_sandbox(snapshot, pod),
+        }
+    }
+
+    pub(crate) fn describe(self) -> &'static str {
+        match self {
+            Self::CrashLoops => "every pod on the node crash-loops",
+            Self::Agent(_) => "a network agent fails, and new pods stay in ContainerCreating",
+        }
+    }
+}
+
+/// Returns all nodes with a defect, by name.
+pub(crate) fn all(snapshot: &Snapshot) -> impl Iterator<Item = (&str, NodeDefect<'_>)> {
+    let is_suspect = |pod: &Pod| pod.status.has_restarted() || pod.is_creating_containers();
+    let pods = snapshot.pods.cached_unready_pods(is_suspect);
+    let nodes: BTreeSet<&str> = pods.filter_map(Pod::node).collect();
+    nodes.into_iter().filter_map(|node| Some((node, find(snapshot, node)?)))
+}
+
+pub(crate) fn find<'a>(snapshot: &'a Snapshot, node: &str) -> Option<NodeDefect<'a>> {
+    let pods = || snapshot.pods.loaded_on_node(node).filter(|pod| replica_set::is_active(pod));
+    if pods().all(|pod| crash_loops::find(snapshot, pod).is_some()) {
+        let keys: BTreeSet<_> =
+            pods().filter_map(|pod| workloads::workload_key(snapshot, pod)).collect();
+        let is_of_node = keys.len() > 1 && keys.iter().any(|key| works_somewhere(snapshot, key));
+        return is_of_node.then_some(NodeDefect::CrashLoops);
+    }
+    if !pods().any(|pod| lacks_sandbox(snapshot, pod)) {
+        return None;
+    }
+    pods().find(|pod| is_failing_agent(snapshot, pod)).map(NodeDefect::Agent)
+}
+
+fn works_somewhere(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
+    let works = |pod: &&Pod| pod.is_ready() && crash_loops::find(snapshot, pod).is_none();
+    workloads::pods_of(snapshot, key).iter().any(works)
+}
+
+fn lacks_sandbox(snapshot: &Snapshot, pod: &Pod) -> bool {
+    pod.is_creating_containers()
+        && !pod.spec.host_network
+        && !pod.has_condition("PodReadyToStartContainers")
+        && matches!(health::fault(snapshot, pod), Some(PodFault::Unready))
+}
+
+/// An agent that fails on every node has a fault of its own, which no cordon avoids.
+fn is_failing_agent(snapshot: &Snapshot, pod: &Pod) -> bool {
+    pod.spec.host_network
+        && !pod.is_ready()
+        && health::fault(snapshot, pod).is_some()
+        && workloads::workload_key(snapshot, pod).is_some_and(|key| {
+            key.kind == WorkloadKind::DaemonSet && works_somewhere(snapshot, &key)
+        })
+}
