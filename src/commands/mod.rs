@@ -9,6 +9,27 @@
 //! ```
 //! To add a read-only command, implement [`pipeline::ReadOnlyCommand`] in a new module and list it
 //! in the `read_only_subcommands!` call below.
+//!
+//! # Add a command
+//!
+//! 1. A read-only command is one file in this folder with its arguments, which implements
+//!    `ReadOnlyCommand`, and a line of the table in this file. Reading, `-f`, `-o`, `-w`,
+//!    `--accept`, exit codes, the help and `--explain-rbac` come from there. A small one has its
+//!    document in the same file; a larger one has its checks in `src/checks/`, its document in
+//!    `src/document/` and its output in `src/render/`. A view of the current state implements
+//!    `ViewContent` (`src/render/view.rs`).
+//! 2. A command that writes or starts processes is a file in this folder and a line of `Command` in
+//!    `src/cli/mod.rs`. It changes a cluster only through `RestoreGuard` (`execution/restore.rs`),
+//!    which undoes the change. It prints with `tell!` and `log_progress`, because `eprintln!`
+//!    panics on a closed pipe.
+//! 3. An argument named `nodes`, `namespace`, `context`, `release` or `accept` is completed by
+//!    itself; another source of names is a line in `src/cli/complete.rs`.
+//! 4. Derive `JsonSchema` on the result types as the others in `src/document/` do, and add the
+//!    document to `all_schemas()` in `src/render/schema.rs`. `BLESS=1 cargo test --lib schema` then
+//!    writes `docs/schema/`, with the doc comments as descriptions. Add the command to `COMMANDS`
+//!    in `tests/offline/runner.rs`.
+//! 5. `BLESS=1 cargo test --test integration reference::` writes the reference and the man pages in
+//!    `docs/`.
 
 pub(crate) mod audit;
 pub mod common;

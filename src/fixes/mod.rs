@@ -12,6 +12,38 @@
 //! - `admission` checks that the API server admits the pods that a change adds.
 //! - `recommended` combines those changes for a component of GPUStack.
 //! - `lasting` orders the fixes for each cause.
+//!
+//! # Add a fix
+//!
+//! Every command that changes a cluster is built in this folder, or is an operator's own, in its
+//! catalog entry. A check attaches a `Fix` with `with_remedy`, and `src/remediation/` turns it into
+//! the finding's remedy. One-time commands, such as an uncordon, are in `repair.rs`. `owner.rs`
+//! decides who may change a field, and `extra_pod.rs` whether a workload may get another pod. An
+//! application that must run alone is a line in `src/catalog/singletons.rs`, and a data directory
+//! one in `src/catalog/data_directories.rs`. An application that scales is a line in
+//! `src/catalog/scalable.rs`, with its source and its chart's key. Render that key in the oldest
+//! and the newest version that you name in `src/catalog/charts.rs`. A fix that values can make has
+//! a `ChartGoal`, which the search looks for.
+//!
+//! 1. Write a function in this folder that returns a `Fix` with its `FixKind`, or a `Blocker`. Ask
+//!    `Owner::cost_of_editing` first, and add the cost that it returns. `exemption.rs` is a short
+//!    example. `--with` must understand the commands, or the fix cannot be proven. Pass it through
+//!    `next_apply::account_for`, which predicts the owner's next apply. A new kind of `Edit` needs
+//!    a scenario in `tests/control_plane/fixtures/next-apply.yaml`.
+//! 2. Put it among the candidates of its cause, in `lasting.rs`. A new cause is a `Cause`
+//!    (`src/document/risk.rs`), which `src/remediation/risks/causes.rs` assigns and `candidates` in
+//!    `steps.rs` maps to its fixes. `audit`, `node-failure` and the views then simulate it, and
+//!    drains name it.
+//! 3. For a rollout, add a `Patch` in `strategy.rs`, and try it in `src/checks/rollout/search.rs`.
+//! 4. For a drain's plan, add a `Change` (`src/remediation/change.rs`). Offer it in `search/`,
+//!    apply it in `modified_cluster.rs`, word it in `summary.rs`, and take its actions from your
+//!    function in `commands.rs`.
+//! 5. Add a case in `tests/clusters/advice/`, and a fault in `generate` of
+//!    `tests/control_plane/audit.rs`. That trial runs its drains one after another, so a workload
+//!    that fits on only two nodes ends up on one, and fails it.
+//!
+//! For a plan, also add a state to `tests/control_plane/advice/`. The harness runs its plan with
+//! the real kubectl.
 
 pub(crate) mod admission;
 pub(crate) mod budget;

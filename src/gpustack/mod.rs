@@ -7,6 +7,12 @@
 //!   and `models` covers model pods without a controller.
 //! - Advice: `values` builds Helm settings from the types in `setting`, and `migration` builds the
 //!   commands that move models off a node.
+//!
+//! # Add a component
+//!
+//! 1. A variant of `ComponentId` in `components.rs`: how its workload is known by its labels, its
+//!    leases, budgets, values keys and what the chart gets wrong about it.
+//! 2. Add it to `tests/control_plane/fixtures/gpustack/` as the chart renders it.
 
 pub mod components;
 pub(crate) mod extensions;

@@ -15,6 +15,17 @@
 //!
 //! A [`HelmSetting`](crate::document::helm_values::HelmSetting) is a key with its value. Generated
 //! files, and all remedies that change Helm values, are built from settings.
+//!
+//! # Follow a new chart
+//!
+//! 1. `schema.rs` has its keys, and `KEY_MIN_VERSIONS` in `src/gpustack/setting.rs` the first chart
+//!    version that reads a key. `CHART=FOLDER cargo test --test integration -- --ignored values::`
+//!    shows which of them changed, with the real helm (see `tests/values/README.md`).
+//! 2. To test a new release of GPUStack, change the version and hash in
+//!    `tests/control_plane/real_chart/package.rs`, and run
+//!    `ALL=1 cargo test --test control_plane -- real-chart`.
+//! 3. A rule for a mistake is a function in `lint/`; a file that shows it goes to
+//!    `tests/values/lint/`.
 
 pub mod chart;
 pub(crate) mod cure_file;

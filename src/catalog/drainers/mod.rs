@@ -10,6 +10,11 @@
 //! To add a drainer, add an entry to `table.rs`, from which `docs/drainers.md` is generated. Each
 //! entry cites its sources. The closed-source drainers were not tested; the `fixed_assumptions`
 //! field lists what an entry assumes but does not read.
+//!
+//! # Add a drainer
+//!
+//! An entry in `table.rs`, with what it was read from.
+//! `BLESS=1 cargo test --test integration reference::` writes `docs/drainers.md`.
 
 mod entry;
 mod flags;

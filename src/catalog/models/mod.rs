@@ -4,6 +4,20 @@
 //! such as prefill or decode, has its own groups, and is reported on its own. Some systems pair
 //! roles only within a *set*, so a group also needs a complete group of each other role there.
 //! `systems.rs` has the labels of each system.
+//!
+//! # Add a model system
+//!
+//! A project that serves one model from several pods. Its pods need no entry if each serves alone.
+//!
+//! 1. A `const` of type `System` in `systems.rs`, and its place in `SYSTEMS`. Name the labels of
+//!    the model, the role and the group, and cite the files that set them. `GROVE` is a short one
+//!    to copy. With `ready_in`, name the status field to wait for between two drains.
+//! 2. If a custom resource owns the pods, add its operator to `src/catalog/operators/`. Otherwise
+//!    nothing is known to replace them.
+//! 3. A state in `tests/clusters/` where a replica loses one pod, a choice in `add_model` of
+//!    `tests/offline/seeded.rs`, and a row in `docs/models.md`.
+//! 4. To predict its rollouts, add a module to `src/what_if/serving/`, and a line to `predictor`
+//!    there. List the fields that it simulates, and return any other as `unsimulated`.
 
 pub(crate) mod ray;
 mod systems;

@@ -15,6 +15,20 @@
 //! Projects whose pods and PDBs follow the standard Kubernetes rules have no entry: cert-manager,
 //! Cilium, Istio, Knative, Kyverno, Gatekeeper, Linkerd, OpenEBS. Pod creation webhooks are
 //! read from the cluster.
+//!
+//! # Add an operator
+//!
+//! A project whose controllers make pods that a drain moves, or that answers evictions.
+//!
+//! 1. A `const` of type `Operator` in the file of its family in this folder, or in `platform.rs`.
+//!    Its comment names the project's files that you read. It ends with `..Operator::DEFAULTS`.
+//!    Pods that a custom resource owns name it in `resources` and end with `..PodClass::OWNED`,
+//!    those of a StatefulSet with `..PodClass::STATEFUL`, and a database with
+//!    `..PodClass::DATABASE`; set only the fields that differ. `entry.rs` explains each field, and
+//!    the placeholders of a command.
+//! 2. A line of `OPERATORS` in this file. `cargo test --lib operators::` says what an entry lacks.
+//! 3. A case in `tests/clusters/operators/operators.yaml`, with a node and a namespace of its own,
+//!    and a pod as the operator makes it: its owner and its labels.
 
 mod batch;
 mod budgets;

@@ -3,6 +3,17 @@
 //! `diff` compares each object before and after, and looks up its changed fields in `table`. The
 //! other modules are the rules that compare an effect. The rules that need a simulated rollout are in
 //! `checks::rollout`.
+//!
+//! # Add a field
+//!
+//! A changed field without a row makes the answer `unknown`, and fails the control-plane test that
+//! walks the API server's OpenAPI schema.
+//!
+//! 1. Add a row for its kind to `table.rs`. `explain change-not-simulated` lists the classes.
+//! 2. If a rollout simulates the field, add a value that changes the answer to `CHANGES` in
+//!    `src/checks/rollout/tests/fields.rs`.
+//! 3. If a rule compares its effect, write that rule in a module of this folder, and add a state in
+//!    `tests/clusters/`.
 
 mod budgets;
 mod bundles;

@@ -10,6 +10,21 @@
 //! [`workload`] grades a workload's loss of pods, and [`backend`] the outage of a webhook or an API.
 //! [`data`] reports the data that lost pods take with them, and [`requests`] the requests that fail
 //! while pods are replaced. [`conclusion`] turns findings and gaps into a verdict.
+//!
+//! # Add a rule about outages
+//!
+//! `workload.rs` grades a workload's loss of pods for drains, rollouts and node failures alike.
+//! Webhooks and APIs are graded in `backend.rs` beside it, and local data in `data.rs`.
+//!
+//! 1. Add a field to `Role`, and recognize the kind of workload in `Role::new`. Set the field in
+//!    `ROLE` of the file's tests, too.
+//! 2. Use it in `WorkloadImpact::grade` for the severity, or in `Role::importance` for the order of
+//!    harm.
+//! 3. To exempt it from `--max-downtime`, return a new `NotTolerated` (`src/document/harm.rs`) from
+//!    `why_not_tolerated`. The compiler shows where that needs a sentence. Add it to the list in
+//!    `docs/gates.md`.
+//! 4. Add a row to `tests/offline/grading.rs`, and state the rule on the code's page in
+//!    `src/document/explain/`.
 
 pub(crate) mod autoscaler;
 pub(crate) mod backend;

@@ -16,6 +16,38 @@
 //!   affect.
 //!
 //! Results group nodes into [`NodeSet`] bitsets, because most nodes get the same decision.
+//!
+//! # Add a scheduler filter
+//!
+//! 1. Write one file in this folder, named after the plugin, with a type that implements `Filter`.
+//!    `TestFilter` in `testing.rs` is a short one to copy. It reads what it needs of the pod
+//!    (`IncomingPod`) when it is built, and has two methods:
+//!    - `affected_nodes` returns the nodes that it may reject. For a pod that it does not care
+//!      about, that is none.
+//!    - `filter` gets a `NodeState`, whose `node()` is the Node. It returns `Fits`, `Unknown`, or
+//!      `PLUGIN.reject(…)` with the scheduler's message (`reject_resolvable` if preemption could
+//!      help). `PLUGIN` is a constant of the file, as in `node_unschedulable.rs`.
+//! 2. In `mod.rs` there, declare the module, and list the type in `Filters::new`. Keep the
+//!    scheduler's order, because the first rejection gives the message. Every simulated drain obeys
+//!    it now.
+//! 3. Add unit tests in the file, a state for the real scheduler, and a row in `tests/rules.md`
+//!    that names this state and one where the rule does not apply.
+//!
+//! Only some filters need more:
+//!
+//! - If it reads a kind that nothing read before, add the kind to `src/cluster/kinds.rs`, its
+//!   fields to `src/cluster/objects/`, and when it is read to `src/commands/reading/`. Not read
+//!   means *unknown*, not *empty*.
+//! - If it is only in some Kubernetes versions, say which in `src/kubernetes/versions.rs`.
+//! - If it depends on where other pods are, name it in `depends_on_other_pods` or
+//!   `has_non_resource_needs`, too. Otherwise one simulation may be taken to stand for all
+//!   placements.
+//! - If it concerns most pods, and looks at one node only, make it a function in
+//!   `NodeLocalFilters::run` (`node_local.rs`) instead, which is faster. Its results are cached, so
+//!   it can read only the pod's `NodeConstraints`, requests and ports, and not its labels.
+//! - If it should count where `verify` asks which nodes could ever run a pod, call that function in
+//!   `could_ever_run`, too, which sees only `NodeConstraints` and the node fields that
+//!   `without_cordon_and_taints` keeps.
 
 mod constraint;
 mod declared_features;

@@ -1,5 +1,18 @@
 //! Helm releases: runs `helm upgrade` as a dry run, reads what it prints, and finds what an upgrade
 //! deletes. `search` finds the values that make a fix, and `values_upgrade` renders them.
+//!
+//! # Add a Helm flag
+//!
+//! A flag without a row makes the answer `unknown`, and fails the control-plane test that compares
+//! the table with the `--help` of Helm 3 and 4.
+//!
+//! 1. Add a row to `HELM_FLAGS` in `flags.rs`, in alphabetical order: `switch`, or `valued` if it
+//!    takes the next argument. Read Helm's source to choose its `Treatment`.
+//! 2. If it changes the real upgrade but not the dry run, add it to `HelmOptions`
+//!    (`src/cluster/change_lookups.rs`), and set it in `options` in `command.rs`. Then use it where
+//!    the prediction needs it. `no_hooks` is a short example.
+//! 3. The derived trial runs each switch by itself. For a flag with a value, add an example in
+//!    `tests/control_plane/upgrades/derive.rs`.
 
 pub(super) mod command;
 pub(super) mod dry_run;

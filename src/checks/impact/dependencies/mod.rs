@@ -2,6 +2,25 @@
 //!
 //! Each rule decides what the stopped members mean for their provider, and which users lose it.
 //! `ceph`, `longhorn`, `models`, `nfs` and `postgres` have the rules, and `users` grades the users.
+//!
+//! # Add a storage provider
+//!
+//! 1. Add a variant of `Provider` and its row of `LABELS` in `src/catalog/providers.rs`, with a
+//!    function that recognizes its volumes. A volume attribute that nothing read before goes to
+//!    `src/cluster/objects/storage.rs`.
+//! 2. Write its rule in a file of this folder, and call it from `add_dependencies` in `mod.rs`.
+//!    `check_share_managers` is a short one to copy. It passes the mounts that hang to
+//!    `hanging_users`, which grades them, and adds `unread_volumes_gap` to the gaps. It returns
+//!    `covered(…)` if other members do the work, or `None` to grade the stopped member like any
+//!    workload. Never change the severity of a finished finding.
+//! 3. If it needs a new kind, read it in `src/commands/reading/add_ons.rs`. Existing roles and
+//!    snapshots lack it, so add a row to `assume_unread_add_ons`.
+//! 4. Add a state in `tests/clusters/`, and its rule in
+//!    `src/document/explain/dependency-outage.md`.
+//! 5. Add a choice to `add_storage` in `tests/offline/seeded.rs`. Raise the number of choices in
+//!    `cluster`, or no seed uses it.
+//! 6. Add the provider and a user to `tests/control_plane/fixtures/providers.yaml`, and a drain of
+//!    its node to `QUESTIONS` in `tests/control_plane/live.rs`.
 
 mod ceph;
 mod longhorn;

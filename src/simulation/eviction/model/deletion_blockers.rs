@@ -1,5 +1,15 @@
 //! Finds what keeps an evicted pod Terminating, such as a finalizer or an unreachable kubelet, and
 //! which component releases it.
+//!
+//! # Add a rule on Terminating pods
+//!
+//! What keeps an evicted pod from going away, such as a finalizer, is a `DeletionBlocker` in this
+//! file. Add a variant, and push it in `DeletionBlockerPass::blockers_for`. The compiler shows
+//! where it needs an answer: when it lets the pod go (`src/simulation/eviction/state/`), and how it
+//! is reported (`src/checks/drain/terminating.rs`). The fix printed there lists the pod's
+//! finalizers, so give another kind of blocker its own. Rollouts and `--with` ask
+//! `termination_blocker` in `src/simulation/apply/admission.rs`. To only name the operator behind a
+//! finalizer, list it in the operator's `finalizers`.
 
 use crate::cluster::objects::{Pod, StringMap};
 use crate::cluster::snapshot::MISSING_NODE_STATUS;
