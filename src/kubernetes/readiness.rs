@@ -42,7 +42,10 @@ pub(crate) struct MissingConfig<'a> {
 impl<'a> MissingConfig<'a> {
     /// The kubelet tries again at every sync, so its report is current while it responds.
     pub(crate) fn reported_by(snapshot: &Snapshot, pod: &'a Pod) -> Option<Self> {
-        let error = config_error(pod).filter(|_| snapshot.is_kubelet_responsive(pod))?;
+        let error = config_error(pod)?;
+        if !snapshot.is_kubelet_responsive(pod) {
+            return None;
+        }
         Self::from_message(&pod.metadata.namespace, error.message.unshortened())
     }
 

@@ -59,7 +59,7 @@ pub(super) fn not_running_issue(
     let names =
         |nodes: &NodeSet| abbreviated_sentence_list(&Vec::from_iter(nodes.iter().map(name)), 2);
     let all = names(&reasons.values().flat_map(NodeSet::iter).collect());
-    let mut defective = Vec::from_iter(reasons.values().flat_map(NodeSet::iter).map(name));
+    let mut defective: Vec<String> = reasons.values().flat_map(NodeSet::iter).map(name).collect();
     defective.retain(|node| node_defects::find(context.snapshot, node).is_some());
     let remedy = repair::cordon_defective(&defective, context.kubectl).unwrap_or_else(|| {
         let name = &entry.key.name;

@@ -25,7 +25,7 @@ pub(super) struct PendingGroup<'a> {
     prospect: Prospect,
 }
 
-/// What keeps a group's pods Pending before any rollout.
+/// The reason why a group's pods are Pending before any rollout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Prospect {
     MayFit,

@@ -3,8 +3,8 @@
 //!
 //! # Add a rule on Terminating pods
 //!
-//! What keeps an evicted pod from going away, such as a finalizer, is a `DeletionBlocker` in this
-//! file. Add a variant, and push it in `DeletionBlockerPass::blockers_for`. The compiler shows
+//! A `DeletionBlocker`, such as a finalizer, keeps an evicted pod from going away. For a new one,
+//! add a variant, and push it in `DeletionBlockerPass::blockers_for`. The compiler shows
 //! where it needs an answer: when it lets the pod go (`src/simulation/eviction/state/`), and how it
 //! is reported (`src/checks/drain/terminating.rs`). The fix printed there lists the pod's
 //! finalizers, so give another kind of blocker its own. Rollouts and `--with` ask
