@@ -137,12 +137,12 @@ fn find_standalone_charts(snapshot: &Snapshot) -> impl Iterator<Item = Install<'
 fn find_all(snapshot: &Snapshot) -> Vec<Install<'_>> {
     let deployments: Vec<(ComponentId, &Deployment)> = snapshot
         .deployments
-        .loaded()
-        .iter()
+        .cached_filter(|deployment| ComponentId::from_deployment(deployment).is_some())
         .filter_map(|deployment| Some((ComponentId::from_deployment(deployment)?, deployment)))
         .collect();
-    let runs_outside = is_called_by_url(snapshot)
-        || snapshot.services.loaded().iter().any(|service| is_fake_routing(&service.metadata));
+    let routing_services =
+        || snapshot.services.cached_filter(|service| is_fake_routing(&service.metadata));
+    let runs_outside = is_called_by_url(snapshot) || routing_services().next().is_some();
 
     // The namespace and release of each installation that there is evidence for.
     let mut anchors: BTreeSet<(&str, &str)> = BTreeSet::new();
@@ -177,14 +177,8 @@ fn find_all(snapshot: &Snapshot) -> Vec<Install<'_>> {
         }
     }
     if anchors.is_empty() {
-        let routing_services = snapshot
-            .services
-            .loaded()
-            .iter()
-            .map(|service| &service.metadata)
-            .filter(|meta| is_fake_routing(meta));
-        anchors
-            .extend(routing_services.map(|meta| (meta.namespace.as_str(), WORKER_MANAGED_RELEASE)));
+        let namespaces = routing_services().map(|service| service.metadata.namespace.as_str());
+        anchors.extend(namespaces.map(|namespace| (namespace, WORKER_MANAGED_RELEASE)));
         if anchors.is_empty() && runs_outside {
             anchors.insert((DEFAULT_NAMESPACE, WORKER_MANAGED_RELEASE));
         }

@@ -161,11 +161,11 @@ fn is_plugin_server(meta: &Meta, template: &PodTemplate) -> bool {
 
 /// Returns the workloads that only GPUStack's chart deploys: servers and plugin servers.
 fn chart_only_workloads(snapshot: &Snapshot) -> impl Iterator<Item = &Meta> {
-    let servers = snapshot.stateful_sets.loaded().iter();
-    let servers = servers.filter(|set| is_server(&set.metadata, &set.spec.template));
-    let plugins = snapshot.deployments.loaded().iter();
-    let plugins = plugins
-        .filter(|deployment| is_plugin_server(&deployment.metadata, &deployment.spec.template));
+    let servers =
+        snapshot.stateful_sets.cached_filter(|set| is_server(&set.metadata, &set.spec.template));
+    let plugins = (snapshot.deployments).cached_filter(|deployment| {
+        is_plugin_server(&deployment.metadata, &deployment.spec.template)
+    });
     servers.map(|set| &set.metadata).chain(plugins.map(|deployment| &deployment.metadata))
 }
 

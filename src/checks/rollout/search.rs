@@ -24,7 +24,7 @@ fn candidate_patches(rollout: &Rollout, predicted: &Predicted) -> Vec<Patch> {
     };
     match (predicted.strategy, stall) {
         (Strategy::Paused, _) => vec![Patch::Resume],
-        _ if is_second_cluster(rollout) => Vec::new(),
+        _ if predicted.is_hopeless || is_second_cluster(rollout) => Vec::new(),
         // KServe forces a full surge on the rolling workers of a predictor with several nodes.
         (Strategy::Rolling { .. }, _)
             if rollout.workload.metadata().labels.contains_key("isvc.generation") =>

@@ -4,6 +4,7 @@
 //! node. So the filters run again, on the nodes that were meant for the pod.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Node, PersistentVolume, Pod, ResourceList, Toleration};
@@ -12,8 +13,9 @@ use crate::kubernetes::{control_plane, health, selectors};
 
 use super::scores::HOSTNAME;
 use super::{
-    Constraint, Decision, IncomingPod, NodeConstraints, NodeSet, Placement, Rejection,
-    blocking_taint, decide_all, decide_on_node, requests,
+    Constraint, Decision, IncomingPod, NodeConstraints, NodeSet, Placement, PreparedPod, Rejection,
+    blocking_taint, decide_all, decide_on_node_prepared, external_scheduler_decision,
+    is_rejected_locally, requests,
 };
 
 /// A reason that names the object to change.
@@ -53,6 +55,9 @@ pub(crate) enum Diagnosis<'a> {
     },
 }
 
+/// A node with its reason, which most nodes share.
+type Refusal = (NodeId, Rc<Rejection>);
+
 /// A pod that has found no node.
 pub(crate) struct UnplacedPod<'q, 'a> {
     pub placement: &'q Placement<'a>,
@@ -84,6 +89,16 @@ impl LostDevices {
     }
 }
 
+fn deciding_constraint(refusals: &[Refusal]) -> Option<Constraint> {
+    let mut distinct: Vec<Rejection> = Vec::new();
+    for (_, rejection) in refusals {
+        if !distinct.contains(rejection) {
+            distinct.push(Rejection::clone(rejection));
+        }
+    }
+    Constraint::deciding(&distinct)
+}
+
 pub(crate) fn offers_accelerators(node: &Node) -> bool {
     node.status.allocatable.iter().any(|(name, count)| is_accelerator(name) && count.0 != "0")
 }
@@ -106,20 +121,22 @@ impl<'q> UnplacedPod<'q, '_> {
         let mut closed: Vec<NodeId> = self.remaining().filter(is_closed).collect();
         if !closed.is_empty() {
             let spec = health::tolerating_closed_nodes(self.pod.spec);
-            let tolerant = IncomingPod { spec: &spec, ..self.pod };
+            let tolerant = PreparedPod::new(&IncomingPod { spec: &spec, ..self.pod });
             closed.retain(|id| !self.is_refused(&tolerant, *id));
         }
         closed.into_iter().map(|id| self.node(id)).collect()
     }
 
-    fn is_refused(&self, pod: &IncomingPod<'_>, node: NodeId) -> bool {
-        matches!(decide_on_node(self.placement, pod, node), Decision::Refused(_))
+    fn is_refused(&self, pod: &PreparedPod<'_>, node: NodeId) -> bool {
+        external_scheduler_decision(self.pod.spec).is_none()
+            && is_rejected_locally(self.placement, pod, node)
+            || matches!(decide_on_node_prepared(self.placement, pod, node), Decision::Refused(_))
     }
 
     /// Returns the rule that rejects it on the node that comes closest.
     pub(crate) fn constraint(&self) -> Option<Constraint> {
         let refusals = self.refusals(&self.remaining().collect::<Vec<_>>())?;
-        Constraint::deciding(&refusals.into_iter().map(|(_, why)| why).collect::<Vec<_>>())
+        deciding_constraint(&refusals)
     }
 
     /// Returns the reason, if it lies in one object that the user can change.
@@ -161,8 +178,7 @@ impl<'q> UnplacedPod<'q, '_> {
         self.drop_nodes_of_peers(&mut refusals);
         let avoids_peers = refusals.len() < count;
 
-        let rejections: Vec<Rejection> = refusals.iter().map(|(_, why)| why.clone()).collect();
-        let constraint = Constraint::deciding(&rejections)?;
+        let constraint = deciding_constraint(&refusals)?;
         let blamed = match constraint {
             Constraint::Taints => self.taints(&refusals),
             // An idle accelerator behind a taint is nearer than a new one.
@@ -209,12 +225,17 @@ impl<'q> UnplacedPod<'q, '_> {
         })
     }
 
-    fn refusals(&self, nodes: &[NodeId]) -> Option<Vec<(NodeId, Rejection)>> {
+    fn refusals(&self, nodes: &[NodeId]) -> Option<Vec<Refusal>> {
         let mut refusals = Vec::new();
         for (decision, decided) in decide_all(self.placement, &self.pod) {
-            for id in nodes.iter().filter(|id| decided.contains(**id)) {
-                let Decision::Refused(rejection) = &decision else { return None };
-                refusals.push((*id, rejection.clone()));
+            let mut own = nodes.iter().filter(|id| decided.contains(**id));
+            match decision {
+                Decision::Refused(rejection) => {
+                    let shared = Rc::new(rejection);
+                    refusals.extend(own.map(|id| (*id, shared.clone())));
+                }
+                _ if own.next().is_some() => return None,
+                _ => {}
             }
         }
         refusals.sort_by_key(|(id, _)| *id);
@@ -230,8 +251,8 @@ impl<'q> UnplacedPod<'q, '_> {
     }
 
     /// A node that has lost its devices still lists their resource.
-    fn drop_nodes_without(&self, devices: &[String], refusals: &mut Vec<(NodeId, Rejection)>) {
-        let has_devices = |(id, _): &(NodeId, Rejection)| {
+    fn drop_nodes_without(&self, devices: &[String], refusals: &mut Vec<Refusal>) {
+        let has_devices = |(id, _): &Refusal| {
             let offered = &self.node(*id).status.allocatable;
             devices.iter().all(|device| offered.get(device.as_str()).is_some())
         };
@@ -241,14 +262,17 @@ impl<'q> UnplacedPod<'q, '_> {
     }
 
     /// A pod that avoids its peers was never meant for their nodes, so the other nodes decide.
-    fn drop_nodes_of_peers(&self, refusals: &mut Vec<(NodeId, Rejection)>) {
-        let is_free = |(id, rejection): &(NodeId, Rejection)| {
+    fn drop_nodes_of_peers(&self, refusals: &mut Vec<Refusal>) {
+        let taken: BTreeSet<&str> = self.peers.iter().filter_map(|peer| peer.node()).collect();
+        let is_free = |(id, rejection): &Refusal| {
             let name = self.placement.node(*id).name();
-            let keeps_apart = matches!(
-                Constraint::deciding(std::slice::from_ref(rejection)),
-                Some(Constraint::AntiAffinity | Constraint::Spread | Constraint::HostPort)
-            );
-            !(keeps_apart && self.peers.iter().any(|peer| peer.node() == Some(name)))
+            let keeps_apart = || {
+                matches!(
+                    Constraint::deciding(std::slice::from_ref(rejection)),
+                    Some(Constraint::AntiAffinity | Constraint::Spread | Constraint::HostPort)
+                )
+            };
+            !(taken.contains(name) && keeps_apart())
         };
         if refusals.iter().any(|refusal| is_free(refusal) && !self.is_control_plane(refusal.0)) {
             refusals.retain(is_free);
@@ -262,7 +286,7 @@ impl<'q> UnplacedPod<'q, '_> {
     }
 
     /// Finds a node that lacks nothing but a device that it once had.
-    fn lost_devices(&self, refusals: &[(NodeId, Rejection)]) -> Option<Unplaced> {
+    fn lost_devices(&self, refusals: &[Refusal]) -> Option<Unplaced> {
         let lost = refusals.iter().find_map(|(id, rejection)| {
             let [device] = rejection.insufficient.as_slice() else { return None };
             if !is_accelerator(device) {
@@ -274,11 +298,11 @@ impl<'q> UnplacedPod<'q, '_> {
     }
 
     /// Finds the nodes that only their taints close to the pod.
-    fn taints(&self, refusals: &[(NodeId, Rejection)]) -> Option<Unplaced> {
+    fn taints(&self, refusals: &[Refusal]) -> Option<Unplaced> {
         let mut spec = self.pod.spec.clone();
         spec.tolerations
             .extend([Toleration { operator: "Exists".to_owned(), ..Toleration::default() }]);
-        let tolerant = IncomingPod { spec: &spec, ..self.pod };
+        let tolerant = PreparedPod::new(&IncomingPod { spec: &spec, ..self.pod });
         let tainted = refusals.iter().filter(|(id, rejection)| {
             rejection.plugin == super::taint_toleration::PLUGIN
                 && !self.is_control_plane(*id)

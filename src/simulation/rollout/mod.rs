@@ -113,6 +113,8 @@ pub(crate) struct Predicted {
     pub deleted: BTreeSet<String>,
     /// Whether a pod may end on a node that had none before.
     pub moves: bool,
+    /// Whether it stalls because no new pod gets a node, even when all old ones are gone.
+    pub is_hopeless: bool,
     pub worst: RunResult,
 }
 
@@ -247,6 +249,7 @@ impl<'a> Simulator<'a> {
             if is_wanted && matches!(predicted.worst.stall, Some(Stall::NoNode(_))) {
                 predicted.worst.stall =
                     GroupRun::simulate(&model, predicted.worst.seed).explain(index);
+                predicted.is_hopeless = model.is_hopeless(&plans);
             }
             // All sampled runs may have returned the pods to their nodes.
             if !predicted.moves && predicted.stalls == Frequency::Never {
@@ -460,6 +463,7 @@ fn summarize((plan, runs): (&Plan<'_>, Vec<RunResult>)) -> Option<Predicted> {
             .iter()
             .flat_map(|run| &run.nodes)
             .any(|node| !nodes_before.contains(node.as_str())),
+        is_hopeless: false,
         worst: worst?.clone(),
     })
 }

@@ -21,6 +21,8 @@ const MAX_RIVALS: usize = 200;
 pub(super) struct PendingGroup<'a> {
     pods: Vec<&'a Pod>,
     load: Load<'a>,
+    /// The index of the first group with the same load. Most groups have one of a few sizes.
+    size: usize,
     has_non_resource_needs: bool,
     prospect: Prospect,
 }
@@ -44,7 +46,11 @@ pub(super) fn pending_groups<'a>(placement: &Placement<'a>) -> Vec<PendingGroup<
             && one.metadata.labels == next.metadata.labels
             && one.metadata.namespace == next.metadata.namespace
     });
-    alike.map(|pods| PendingGroup::new(placement, pods)).collect()
+    let mut groups: Vec<PendingGroup<'a>> = Vec::new();
+    for pods in alike {
+        groups.push(PendingGroup::new(placement, pods, &groups));
+    }
+    groups
 }
 
 /// Returns the pods that may get a node during some rollouts. Only the pods of those rollouts, which
@@ -66,21 +72,17 @@ pub(super) fn find<'a>(
     let mut movers: Vec<&Pod> = templates.chain(old.map(|pods| pods[0])).collect();
 
     let (mut rivals, mut constrained) = (Vec::new(), Vec::new());
-    // Most groups have one of a few sizes.
-    let mut too_large: Vec<&Load<'_>> = Vec::new();
+    let mut room_by_size = vec![None; groups.len()];
     for group in groups {
-        let is_known = too_large.contains(&&group.load);
-        let has_room =
-            !is_known && nodes.iter().any(|node| !vacated.lacks_room_for(node, &group.load));
-        if !is_known && !has_room {
-            too_large.push(&group.load);
-        }
+        let has_room = *room_by_size[group.size].get_or_insert_with(|| {
+            nodes.iter().any(|node| !vacated.lacks_room_for(node, &group.load))
+        });
 
-        let incoming = IncomingPod::from_pod(group.pods[0]);
         // The pods that leave may also have held its volume.
         let has_chance = has_room || group.has_non_resource_needs;
         if group.prospect == Prospect::MayFit
-            || has_chance && scheduling::fits_anywhere(&vacated, &incoming, true)
+            || has_chance
+                && scheduling::fits_anywhere(&vacated, &IncomingPod::from_pod(group.pods[0]), true)
         {
             movers.push(group.pods[0]);
             rivals.push(group);
@@ -111,7 +113,7 @@ pub(super) fn without_pods_of<'a>(
 }
 
 impl<'a> PendingGroup<'a> {
-    fn new(placement: &Placement<'a>, pods: &[&'a Pod]) -> Self {
+    fn new(placement: &Placement<'a>, pods: &[&'a Pod], earlier: &[Self]) -> Self {
         let incoming = IncomingPod::from_pod(pods[0]);
         let prepared = PreparedPod::new(&incoming);
         let prospect = if scheduling::is_rejected_everywhere(placement, &prepared) {
@@ -122,7 +124,9 @@ impl<'a> PendingGroup<'a> {
             Prospect::Constrained
         };
         let has_non_resource_needs = scheduling::has_non_resource_needs(incoming.spec);
-        Self { pods: pods.to_vec(), load: prepared.load(), has_non_resource_needs, prospect }
+        let load = prepared.load();
+        let size = earlier.iter().position(|other| other.load == load).unwrap_or(earlier.len());
+        Self { pods: pods.to_vec(), load, size, has_non_resource_needs, prospect }
     }
 
     fn depends_on(&self, other: &Pod) -> bool {
