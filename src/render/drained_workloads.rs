@@ -166,7 +166,12 @@ fn sorted_rows(doc: &DrainPreflight) -> Vec<(WorkloadKey, Row<'_>)> {
             .clone()
             .unwrap_or_else(|| WorkloadKey::new("Pod", &pod.namespace, &pod.pod));
         let row = rows.entry(key).or_default();
-        if row.pod.map(rank_fate) < Some(rank_fate(pod)) {
+        // A pod that has finished needs no replacement, and says nothing about the others.
+        let rank = |pod: &EvictionRow| {
+            let (stays, fails, is_replaced) = rank_fate(pod);
+            (stays, is_replaced, fails)
+        };
+        if row.pod.map(rank) < Some(rank(pod)) {
             row.pod = Some(pod);
         }
     }

@@ -225,9 +225,9 @@ fn workload_table(doc: &NodeFailure, wide: bool) -> Table {
 
 /// Says when a workload has all its Ready pods again.
 pub(crate) fn describe_recovery(row: &WorkloadRecovery, nodes: &[String]) -> String {
-    // It loses no Ready pod, so its time of 0 s says nothing about the pod that it does lose.
+    // No replacement decides its recovery, so its time says nothing about the pod that it loses.
     if row.cause == RecoveryCause::NotReady {
-        return EMPTY_CELL.to_owned();
+        return if row.lowest < row.before { "its new pod starts" } else { EMPTY_CELL }.to_owned();
     }
     let when = match (row.recovery_seconds, row.recovery, nodes) {
         // The risk states the outage, which ends with the first pod.

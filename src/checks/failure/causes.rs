@@ -33,7 +33,15 @@ pub(super) fn explain_delay(
     last: Option<&Arrival>,
 ) -> ExplainedCause {
     let (model, failure) = (context.model, context.failure);
-    let Some(last) = last else { return explain(Cause::NotReady, "its pod there is not Ready") };
+    let Some(last) = last else {
+        let mut own = model.workloads[id].members.iter();
+        let why = if own.any(|pod| model.candidates[*pod].readiness.is_up(false)) {
+            "a pod that is starting on another node takes its place"
+        } else {
+            "its pod there is not Ready"
+        };
+        return explain(Cause::NotReady, why);
+    };
     let lost = model.workloads[id].members.iter().filter(|it| !model.candidates[**it].is_victim);
     let Some(toleration) = lost.filter_map(|pod| failure.tolerations[*pod]).max() else {
         return explain(Cause::Preempted, "a replacement of higher priority preempts its pod");
@@ -298,53 +306,45 @@ fn explain_pending_pod<'a>(
     let has_tied_volume =
         incoming.as_ref().is_some_and(|pod| !volume_affinities(context, pod).is_empty());
     let decisions = incoming.map(|pod| scheduling::decide_all(&state.placement, &pod));
-    let mut refusals: Vec<(Rejection, usize)> = Vec::new();
+    let mut refusals: Vec<Rejection> = Vec::new();
     for (decision, nodes) in decisions.into_iter().flatten() {
         let healthy = nodes.split(&context.failure.nodes).0.len();
         match decision {
-            Decision::Refused(refusal) if healthy > 0 => refusals.push((refusal, healthy)),
+            Decision::Refused(refusal) if healthy > 0 => refusals.push(refusal),
             Decision::Unknown(why) if healthy > 0 => {
                 return explain(Cause::Unschedulable, format!("it may not fit: {why}"));
             }
             _ => {}
         }
     }
-    // The volume filters run after the one for resources, so these nodes have room.
-    let is_pinned = refusals.iter().any(|(it, _)| it.is_from_volume_plugin() && !it.resolvable);
-    let closest = refusals.into_iter().max_by_key(|(refusal, nodes)| {
-        let lacks_room = !refusal.insufficient.is_empty();
-        (
-            refusal.is_spread_skew(),
-            refusal.resolvable,
-            lacks_room,
-            refusal.is_from_volume_plugin(),
-            *nodes,
-        )
-    });
-    match closest.map(|(refusal, _)| refusal) {
-        None => explain(Cause::Unschedulable, "no other node can take its replacement"),
-        Some(refusal) if refusal.is_spread_skew() => {
-            explain(Cause::Spread, "its spread constraint still counts the failed node")
+    if refusals.iter().any(Rejection::is_spread_skew) {
+        return explain(Cause::Spread, "its spread constraint still counts the failed node");
+    }
+    let is_pinned = has_tied_volume
+        || refusals.iter().any(|refusal| refusal.is_from_volume_plugin() && !refusal.resolvable);
+    // A node that could take the pod later comes closer than one that never can.
+    if refusals.iter().any(|refusal| refusal.resolvable) {
+        refusals.retain(|refusal| refusal.resolvable);
+    }
+    let constraint = match Constraint::deciding(&refusals) {
+        Some(Constraint::Size(_) | Constraint::Resources(_)) if is_pinned => {
+            Some(Constraint::of_pinned(&refusals))
         }
-        Some(refusal) if refusal.is_from_volume_plugin() && refusal.resolvable => {
-            explain(Cause::VolumeAttached, refusal.message)
+        other => other,
+    };
+    let of_volume = refusals.iter().find(|refusal| refusal.is_from_volume_plugin());
+    match (constraint, refusals.first()) {
+        (Some(Constraint::Volume), _) => match of_volume.filter(|refusal| refusal.resolvable) {
+            Some(refusal) => explain(Cause::VolumeAttached, &refusal.message),
+            None => explain(Cause::VolumePinned, "no other node can use its volume"),
+        },
+        (Some(constraint), _) => {
+            explain(Cause::Unschedulable, constraint.describe("no other node"))
         }
-        Some(refusal) if refusal.is_from_volume_plugin() => {
-            explain(Cause::VolumePinned, "no other node can use its volume")
+        (None, Some(refusal)) => {
+            explain(Cause::Unschedulable, format!("it stays Pending: {}", refusal.message))
         }
-        Some(refusal) => {
-            let closest = std::slice::from_ref(&refusal);
-            let constraint = if (is_pinned || has_tied_volume) && !refusal.insufficient.is_empty() {
-                Some(Constraint::of_pinned(closest))
-            } else {
-                Constraint::deciding(closest)
-            };
-            let why = match constraint {
-                Some(constraint) => constraint.describe("no other node"),
-                None => format!("it stays Pending: {}", refusal.message),
-            };
-            explain(Cause::Unschedulable, why)
-        }
+        (None, None) => explain(Cause::Unschedulable, "no other node can take its replacement"),
     }
 }
 

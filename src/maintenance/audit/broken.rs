@@ -14,6 +14,7 @@ use crate::document::kubectl::CommandBuilder;
 use crate::document::origin::Fault;
 use crate::document::risk::Cause;
 use crate::document::stuck::FailedNode;
+use crate::kubernetes::health;
 use crate::maintenance::records::leftovers;
 use crate::remediation::lasting::events::{self, Evaluator, Event, Outcomes};
 use crate::remediation::repaired::Faults;
@@ -88,6 +89,17 @@ pub(super) fn failed_nodes(
 pub(super) fn first_starts(findings: &[Finding]) -> Vec<Finding> {
     let is_note = |finding: &&Finding| {
         finding.severity == Severity::Info && finding.cause == Some(Cause::Broken(Fault::Starting))
+    };
+    findings.iter().filter(is_note).cloned().collect()
+}
+
+/// Returns the notes about the NotReady nodes that run no workload in the scope.
+pub(super) fn idle_dead_nodes(snapshot: &Snapshot, findings: &[Finding]) -> Vec<Finding> {
+    let is_note = |finding: &&Finding| {
+        let node = snapshot.nodes.find("", &finding.object.name);
+        finding.code == Code::NodeNotReady
+            && finding.severity == Severity::Info
+            && node.is_some_and(|node| !health::is_joining(snapshot, node))
     };
     findings.iter().filter(is_note).cloned().collect()
 }

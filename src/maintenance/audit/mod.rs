@@ -87,6 +87,7 @@ pub(crate) fn assess(
     limits::mark(snapshot, &mut outcomes);
     let present = broken::findings_in_scope(evaluator, snapshot, scope);
     let first_starts = broken::first_starts(&present);
+    let dead_nodes = broken::idle_dead_nodes(snapshot, &present);
     let broken = broken::assess(evaluator, snapshot, present, &mut outcomes, counts);
     let mut table = CellTable::new(&residents, scope, nodes);
     let conclude = |gaps: &BTreeSet<Gap>, about: &ObjectRef| {
@@ -168,9 +169,10 @@ pub(crate) fn assess(
         notes.extend(notes::risks(snapshot, EventInfo::new(EventKind::Rollout, &[]), &minor));
         findings.extend(minor);
         notes.extend(unprotected);
+        notes.extend(notes::dead_nodes(snapshot, &dead_nodes, &options.kubectl));
         risks = Risks { counted: risks, notes }.into_merged();
     }
-    findings.extend(first_starts);
+    findings.extend(first_starts.into_iter().chain(dead_nodes));
     findings.extend(unchecked.into_iter().flat_map(|(_, it)| it.findings));
     let mut findings = Findings::new(findings, &evaluator.options.accept);
     write_remedies(&mut findings, &risks, &evaluator.options.kubectl);

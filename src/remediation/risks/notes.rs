@@ -5,7 +5,7 @@ use crate::document::audit::EventKind;
 use crate::document::codes::Code;
 use crate::document::finding::{Finding, RemedyTiming, Severity};
 use crate::document::kubectl::CommandBuilder;
-use crate::document::phrasing::abbreviated_sentence_list;
+use crate::document::phrasing::{abbreviated_sentence_list, singular_or_plural};
 use crate::document::requests;
 use crate::document::risk::{Cause, Cure, CureKind, Risk};
 use crate::document::statement::Statement;
@@ -70,6 +70,18 @@ pub(crate) fn missing_budgets(
     let text =
         format!("no PDB protects {}, so two drains in a row can stop all replicas", names(&own));
     of_view(snapshot, &own, text, kubectl)
+}
+
+/// Returns the note on NotReady nodes that no workload misses.
+pub(crate) fn dead_nodes(
+    snapshot: &Snapshot,
+    findings: &[Finding],
+    kubectl: &CommandBuilder,
+) -> Option<Risk> {
+    let own: Vec<&Finding> = with_code(findings, Code::NodeNotReady).collect();
+    let text = format!("{} {} NotReady", names(&own), singular_or_plural(own.len(), "is", "are"));
+    let risk = of_view(snapshot, &own, text, kubectl)?;
+    Some(Risk { workloads: Vec::new(), ..risk })
 }
 
 fn with_code(findings: &[Finding], code: Code) -> impl Iterator<Item = &Finding> + Clone {
