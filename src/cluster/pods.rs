@@ -115,8 +115,8 @@ impl Listing<Pod> {
         self.cached_in(range.clone(), self.overlay.indexes_in(range), filter)
     }
 
-    /// Like [`Self::cached_pods`], for pods that are not Ready or have finished. Late in a drain plan
-    /// nearly all pods are replacements, and this looks at none of the Ready ones.
+    /// Like [`Self::cached_pods`], for pods that are not Ready, or have finished on a node. Late in a
+    /// drain plan nearly all pods are replacements, and this looks at none of the Ready ones.
     pub(crate) fn cached_unready_pods<F: Fn(&Pod) -> bool + Copy + 'static>(
         &self,
         filter: F,
@@ -324,9 +324,10 @@ impl Listing<Pod> {
     }
 }
 
-/// A pod that the kubelet has failed can keep its last Ready condition.
+/// A pod that the kubelet has failed can keep its last Ready condition. A finished pod without a
+/// node stands in for a deleted one, and a plan leaves thousands of those.
 fn is_unready(pod: &Pod) -> bool {
-    !pod.is_ready() || pod.is_finished()
+    if pod.is_finished() { pod.node().is_some() } else { !pod.is_ready() }
 }
 
 #[cfg(test)]

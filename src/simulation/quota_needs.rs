@@ -44,6 +44,23 @@ impl QuotaNeed {
             self.limits.iter().map(|(name, amount)| format!("{name}={amount}")).collect();
         format!("raise quota {} to {}", self.name, limits.join(", "))
     }
+
+    /// Returns the step for a quota that rejects pods now.
+    pub(crate) fn describe_repair(&self) -> String {
+        format!("{}, or free some of it", self.describe_step())
+    }
+}
+
+/// The missing pods of a workload, which a quota rejects now. Their controller keeps trying
+/// (`pkg/controller/replicaset/replica_set.go`, processNextWorkItem), so they take what others free.
+#[derive(Clone, Debug)]
+pub(crate) struct RejectedPods {
+    pub key: WorkloadKey,
+    /// The names of the quotas that count them.
+    pub quotas: Vec<String>,
+    /// The usage of one pod.
+    pub charge: QuotaUsage,
+    pub count: usize,
 }
 
 /// The usage that is still to come under one quota.
@@ -85,6 +102,35 @@ pub(crate) fn find(snapshot: &Snapshot, demands: &[Demand]) -> Vec<QuotaNeed> {
 /// Like [`find`], for the quota with a name.
 pub(crate) fn of_quota(snapshot: &Snapshot, demands: &[Demand], quota: &str) -> Option<QuotaNeed> {
     find(snapshot, demands).into_iter().find(|need| need.name == quota)
+}
+
+/// Returns a quota of the workload that is too small for the missing pods of its namespace. The
+/// limits also cover a new pod of the workload.
+pub(crate) fn with_missing_pods(snapshot: &Snapshot, key: &WorkloadKey) -> Option<QuotaNeed> {
+    let (quotas, _) = charge_of(snapshot, key)?;
+    let mut demands = unmet_demands(snapshot, &key.namespace);
+    let full = find(snapshot, &demands).into_iter().find(|need| {
+        need.rejects_replicas && quotas.iter().any(|quota| quota.name() == need.name)
+    })?;
+    if demands.iter().all(|demand| demand.key != *key) {
+        let own = snapshot.deployments.find(&key.namespace, &key.name).map(Demand::of_deployment);
+        demands.extend(own.filter(|own| own.key == *key));
+    }
+    of_quota(snapshot, &demands, &full.name)
+}
+
+pub(crate) fn rejected_pods(snapshot: &Snapshot, namespace: &str) -> Vec<RejectedPods> {
+    let mut rejected = Vec::new();
+    for Demand { key, replicas, .. } in unmet_demands(snapshot, namespace) {
+        let Some((quotas, charge)) = charge_of(snapshot, &key) else { continue };
+        let is_full = |quota: &Quota<'_>| quota.rejection_message(&QuotaUsage::zero(), &charge);
+        if quotas.iter().any(|quota| is_full(quota).is_some()) {
+            let count = replicas.saturating_sub(active_pods(snapshot, &key).len());
+            let quotas = quotas.iter().map(|quota| quota.name().to_owned()).collect();
+            rejected.push(RejectedPods { key, quotas, charge, count });
+        }
+    }
+    rejected
 }
 
 /// Returns the demands of the Deployments and StatefulSets in a namespace that lack pods.

@@ -6,7 +6,10 @@ use std::sync::Arc;
 use foldhash::HashMap;
 
 use super::resources_fit::{self, SchedulerAmounts};
-use super::{IncomingPod, NodeSet, NodeState, Placement, PreparedPod, Requests};
+use super::{
+    Decision, IncomingPod, NodeConstraints, NodeSet, NodeState, Placement, PreparedPod, Requests,
+    node_unschedulable, taint_toleration,
+};
 use crate::cluster::ids::NodeId;
 
 /// The total requests of a group of pods.
@@ -52,6 +55,20 @@ impl<'a> Load<'a> {
     }
 }
 
+/// The load of one pod, for a cache that must not borrow from the pod.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct StoredLoad(Requests);
+
+impl StoredLoad {
+    pub(crate) fn for_pod(pod: &IncomingPod<'_>) -> Self {
+        Self(resources_fit::to_owned(&Load::for_pod(pod).requests))
+    }
+
+    pub(crate) fn get(&self) -> Load<'_> {
+        Load::of_one_pod(self.0.iter().map(|(name, amount)| (name.as_str(), *amount)).collect())
+    }
+}
+
 /// For each resource (`None` is pod slots), the nodes in ascending order of free capacity.
 pub(super) type NodesByFreeCapacity =
     HashMap<Option<String>, Arc<BTreeSet<(Option<i128>, NodeId)>>>;
@@ -86,7 +103,7 @@ impl NodeState<'_> {
 /// pods request. An amount of `None` is unknown.
 type Demand<'a> = (Option<&'a str>, Option<i128>, Option<i128>);
 
-/// Number of nodes that the fast path of [`Placement::keeps_room_for`] tries.
+/// Number of nodes that a fast path tries.
 const FAST_PATH_NODES: usize = 8;
 
 impl Placement<'_> {
@@ -111,6 +128,35 @@ impl Placement<'_> {
         // A device class can provide a resource that no node lists.
         self.snapshot.device_classes.loaded().is_empty()
             && self.crowds_out(node, &Load::default(), load)
+    }
+
+    /// Returns whether each node is too full for a pod, or closed to it. This looks at only a few
+    /// nodes, so false proves nothing.
+    pub(crate) fn is_too_full_for(&self, load: &Load<'_>, constraints: &NodeConstraints) -> bool {
+        let refuses = |node: NodeId| {
+            let is_refusal = |decision| matches!(decision, Decision::Refused(_));
+            let state = self.node(node);
+            self.lacks_room_for(node, load)
+                || is_refusal(node_unschedulable::filter(state, constraints))
+                || is_refusal(taint_toleration::filter(
+                    state,
+                    constraints,
+                    self.numeric_tolerations,
+                ))
+        };
+        let excludes_unchanged = |(resource, wanted): (Option<&str>, Option<i128>)| {
+            let nodes = self.nodes_by_free_capacity(resource);
+            let is_known =
+                wanted.is_some() && nodes.first().is_some_and(|(left, _)| left.is_some());
+            let mut roomy = nodes.iter().rev().take_while(|(left, _)| *left >= wanted);
+            is_known
+                && roomy.by_ref().take(FAST_PATH_NODES).all(|(_, node)| refuses(*node))
+                && roomy.next().is_none()
+        };
+        self.check_nodes_read().is_ok()
+            && self.snapshot.device_classes.loaded().is_empty()
+            && self.changed_ids.iter().all(refuses)
+            && load.required_capacity().skip(1).any(excludes_unchanged)
     }
 
     /// Returns those of `nodes` on which `pod` would leave too little room for `other`.
@@ -285,6 +331,24 @@ mod tests {
         let mut load = Load::default();
         load.add(&Load::for_pod(pod), count);
         placement.each_has_room_for(&nodes.iter().copied().map(NodeId::from).collect(), &load)
+    }
+
+    #[test]
+    fn a_cluster_is_too_full_only_if_no_open_node_has_room() {
+        let is_too_full = |large: &str, cpu: &str| {
+            let snapshot = cluster(&format!(
+                "node a {{status: {{allocatable: {{cpu: 2, pods: 9}}}}}}\n\
+                 node b {{spec: {{{large}}}, status: {{allocatable: {{cpu: 8, pods: 9}}}}}}"
+            ));
+            let new = pod(&pod_with_cpu(cpu));
+            let constraints = NodeConstraints::from_spec(&new.spec);
+            Placement::new(&snapshot).is_too_full_for(&Load::for_pod(&incoming(&new)), &constraints)
+        };
+        assert!(is_too_full("", "9"));
+        assert!(!is_too_full("", "8"));
+        assert!(is_too_full("unschedulable: true", "8"));
+        assert!(is_too_full("taints: [{key: gpu, effect: NoSchedule}]", "8"));
+        assert!(!is_too_full("unschedulable: true", "2"));
     }
 
     #[test]

@@ -20,8 +20,9 @@ use crate::kubernetes::leases::HolderIndex;
 use crate::kubernetes::preemption;
 use crate::kubernetes::scheduling::{self, IncomingPod, Placement};
 use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::simulation::quota_needs::{self, RejectedPods};
 
-use super::pending;
+use super::pending::{self, UnscheduledPods};
 
 /// The initial state of a drain: a snapshot and its lazily built indexes.
 #[derive(Clone, Debug)]
@@ -33,7 +34,7 @@ pub struct Baseline<'a> {
     /// Where the control plane runs. No drain moves it.
     pub control_plane: Arc<Result<ControlPlane<'a>, NotRead>>,
     leases: Arc<OnceLock<HolderIndex>>,
-    unscheduled_pods: Arc<OnceLock<Vec<Vec<PodId>>>>,
+    unscheduled_pods: Arc<OnceLock<UnscheduledPods>>,
     lowest_priority: Arc<OnceLock<i64>>,
     providers: Arc<OnceLock<ProviderIndex>>,
     /// Pods that the scheduler marked Unschedulable although the snapshot shows a node that fits.
@@ -71,6 +72,7 @@ struct MembershipCache {
     budgets: Cache<HashMap<usize, (PodIds, bool)>>,
     /// By the addresses of the Service and its port.
     routes: Cache<HashMap<[usize; 2], PodIds>>,
+    rejected_pods: OnceLock<Arc<[RejectedPods]>>,
 }
 
 impl WorkloadPod {
@@ -82,10 +84,16 @@ impl WorkloadPod {
 impl<'a> Baseline<'a> {
     /// Builds the initial state from a snapshot.
     pub fn new(snapshot: &'a Snapshot) -> Self {
-        let placement = Placement::new(snapshot);
+        let mut baseline = Self::without_unexplained(snapshot);
+        baseline.unexplained = Arc::new(baseline.find_unexplained_pending());
+        baseline
+    }
+
+    /// Like [`Self::new`], for a simulated cluster, in which the scheduler has marked no pod.
+    pub(super) fn without_unexplained(snapshot: &'a Snapshot) -> Self {
         Self {
-            unexplained: Arc::new(find_unexplained_pending(&placement)),
-            placement,
+            unexplained: Arc::default(),
+            placement: Placement::new(snapshot),
             members: Arc::default(),
             control_plane: Arc::new(ControlPlane::find(snapshot)),
             leases: Arc::default(),
@@ -129,8 +137,10 @@ impl<'a> Baseline<'a> {
             if !same_memberships(old, new) {
                 members.remove(&*new.metadata.namespace);
             }
-            if old.node().is_none() || new.node().is_none() {
+            if pending::is_schedulable(old) || pending::is_schedulable(new) {
                 self.unscheduled_pods = Arc::default();
+            }
+            if old.node().is_none() || new.node().is_none() {
                 self.lowest_priority = Arc::default();
             }
             if preemption::pod_priority(&old.spec) != preemption::pod_priority(&new.spec) {
@@ -227,8 +237,14 @@ impl<'a> Baseline<'a> {
     }
 
     /// Returns the pods that are waiting to be scheduled, grouped by controller.
-    pub(crate) fn unscheduled_pods(&self) -> &[Vec<PodId>] {
-        self.unscheduled_pods.get_or_init(|| pending::unscheduled_pods(&self.snapshot().pods))
+    pub(super) fn unscheduled_pods(&self) -> &UnscheduledPods {
+        self.unscheduled_pods.get_or_init(|| UnscheduledPods::new(&self.snapshot().pods))
+    }
+
+    /// Returns the missing pods of a namespace that a quota rejects.
+    pub(crate) fn pods_rejected_by_quotas(&self, namespace: &str) -> Arc<[RejectedPods]> {
+        let find = || quota_needs::rejected_pods(self.snapshot(), namespace).into();
+        self.members(namespace).rejected_pods.get_or_init(find).clone()
     }
 
     /// Returns the lowest priority of any bound pod. A pod needs a higher priority to preempt.
@@ -254,36 +270,35 @@ impl<'a> Baseline<'a> {
         by_holder.possibly_held_by(self.snapshot(), pods).into_iter().map(|index| &leases[index])
     }
 
+    /// Finds the pods that the scheduler marked Unschedulable although a node appears to fit them.
+    fn find_unexplained_pending(&self) -> BTreeMap<(String, String), String> {
+        let mut unexplained = BTreeMap::new();
+        for group in self.unscheduled_pods().groups() {
+            let refused = group.iter().filter_map(|index| {
+                let pod = self.pod(*index);
+                let mut conditions = pod.status.conditions.iter();
+                let refusal = conditions.find(|condition| {
+                    condition.kind == "PodScheduled" && condition.reason == "Unschedulable"
+                });
+                Some((pod, refusal?.message.to_string()))
+            });
+            let refused: Vec<_> = refused.collect();
+            let has_room = |(pod, _): &(&Pod, String)| {
+                scheduling::fits_anywhere(&self.placement, &IncomingPod::from_pod(pod), false)
+            };
+            if refused.first().is_some_and(has_room) {
+                unexplained.extend(refused.into_iter().map(|(pod, message)| {
+                    let (namespace, name) = pod.key();
+                    ((namespace.to_owned(), name.to_owned()), message)
+                }));
+            }
+        }
+        unexplained
+    }
+
     fn pods_in_namespace(&self, namespace: &str) -> impl Iterator<Item = PodId> + use<> {
         self.snapshot().pods.loaded_in_namespace(namespace).ids()
     }
-}
-
-/// Finds the pods that the scheduler marked Unschedulable although a node appears to fit them.
-fn find_unexplained_pending(placement: &Placement<'_>) -> BTreeMap<(String, String), String> {
-    let pods = &placement.snapshot().pods;
-    let mut unexplained = BTreeMap::new();
-    for group in pending::unscheduled_pods(pods) {
-        let refused = group.iter().filter_map(|index| {
-            let pod = pods.at(*index);
-            let mut conditions = pod.status.conditions.iter();
-            let refusal = conditions.find(|condition| {
-                condition.kind == "PodScheduled" && condition.reason == "Unschedulable"
-            });
-            Some((pod, refusal?.message.to_string()))
-        });
-        let refused: Vec<_> = refused.collect();
-        let has_room = |(pod, _): &(&Pod, String)| {
-            scheduling::fits_anywhere(placement, &IncomingPod::from_pod(pod), false)
-        };
-        if refused.first().is_some_and(has_room) {
-            unexplained.extend(refused.into_iter().map(|(pod, message)| {
-                let (namespace, name) = pod.key();
-                ((namespace.to_owned(), name.to_owned()), message)
-            }));
-        }
-    }
-    unexplained
 }
 
 /// Returns whether `new` belongs to the same workload, PDBs and Service ports as the pod that it

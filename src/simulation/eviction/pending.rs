@@ -5,12 +5,14 @@
 //! replacement needs. Their placement is not simulated. Instead, a replacement is reported as
 //! undecided if they could keep it off every node.
 
+use foldhash::HashMap;
+
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::listing::Listing;
 use crate::cluster::objects::{Pod, PodSpec};
-use crate::kubernetes::scheduling::load::Load;
+use crate::kubernetes::scheduling::load::{Load, StoredLoad};
 use crate::kubernetes::scheduling::{
-    self, Decision, IncomingPod, NodeSet, Occupant, Placement, PreparedPod,
+    self, Decision, IncomingPod, NodeConstraints, NodeSet, Occupant, Placement, PreparedPod,
 };
 
 use super::model::Model;
@@ -32,8 +34,56 @@ pub(crate) struct PendingRival<'a> {
     resources_only: bool,
 }
 
-/// Returns the pods that are waiting to be scheduled, grouped by controller.
-pub(super) fn unscheduled_pods(pods: &Listing<Pod>) -> Vec<Vec<PodId>> {
+/// The pods that wait for a node. Every event asks about them, so their requirements are parsed once.
+#[derive(Debug, Default)]
+pub(super) struct UnscheduledPods {
+    /// The pods of each controller, with the index of their requirements if all have the same ones
+    /// and none has a nominated node.
+    groups: Vec<(Vec<PodId>, Option<usize>)>,
+    requirements: Vec<(StoredLoad, NodeConstraints)>,
+}
+
+impl UnscheduledPods {
+    pub(super) fn new(all: &Listing<Pod>) -> Self {
+        let (mut found, mut known) = (Self::default(), HashMap::default());
+        for group in groups_by_controller(all) {
+            let first = all.at(group[0]);
+            let mut pods = group.iter().map(|id| all.at(*id));
+            let is_plain =
+                |pod: &Pod| pod.spec == first.spec && pod.status.nominated_node_name.is_empty();
+            let index = pods.all(is_plain).then(|| {
+                let load = StoredLoad::for_pod(&IncomingPod::from_pod(first));
+                *known.entry((load, NodeConstraints::from_spec(&first.spec))).or_insert_with_key(
+                    |new| {
+                        found.requirements.push(new.clone());
+                        found.requirements.len() - 1
+                    },
+                )
+            });
+            found.groups.push((group, index));
+        }
+        found
+    }
+
+    pub(super) fn groups(&self) -> impl Iterator<Item = &[PodId]> {
+        self.groups_except(|_, _| false)
+    }
+
+    /// Returns the groups, without those whose requirements are known and rule them out.
+    fn groups_except<F: Fn(&Load<'_>, &NodeConstraints) -> bool>(
+        &self,
+        is_ruled_out: F,
+    ) -> impl Iterator<Item = &[PodId]> + use<'_, F> {
+        let all = self.requirements.iter();
+        let ruled_out: Vec<bool> =
+            all.map(|(load, constraints)| is_ruled_out(&load.get(), constraints)).collect();
+        let groups =
+            self.groups.iter().filter(move |(_, index)| index.is_none_or(|at| !ruled_out[at]));
+        groups.map(|(pods, _)| pods.as_slice())
+    }
+}
+
+fn groups_by_controller(pods: &Listing<Pod>) -> Vec<Vec<PodId>> {
     let mut groups: Vec<Vec<PodId>> = Vec::new();
     for (index, pod) in
         pods.loaded().ids().zip(pods.loaded()).filter(|(_, pod)| is_schedulable(pod))
@@ -47,7 +97,7 @@ pub(super) fn unscheduled_pods(pods: &Listing<Pod>) -> Vec<Vec<PodId>> {
     groups
 }
 
-fn is_schedulable(pod: &Pod) -> bool {
+pub(super) fn is_schedulable(pod: &Pod) -> bool {
     pod.node().is_none()
         && !pod.is_finished()
         && !pod.metadata.is_terminating()
@@ -63,8 +113,8 @@ fn same_controller(one: &Pod, other: &Pod) -> bool {
 
 /// Returns the Pending pods that may fit on a node once the drained pods are gone.
 pub(super) fn pending_rivals<'a>(model: &Model<'a>) -> Vec<PendingRival<'a>> {
-    let groups = model.baseline.unscheduled_pods();
-    if groups.is_empty() || !model.removes_anything() {
+    let unscheduled = model.baseline.unscheduled_pods();
+    if unscheduled.groups.is_empty() || !model.removes_anything() {
         return Vec::new();
     }
     let mut placement = model.placement.clone();
@@ -75,9 +125,9 @@ pub(super) fn pending_rivals<'a>(model: &Model<'a>) -> Vec<PendingRival<'a>> {
         placement.remove(candidate.node, &meta.namespace, &meta.name);
     }
     let mut pending_rivals: Vec<PendingRival<'a>> = Vec::new();
-    for pending_rival in
-        groups.iter().filter_map(|group| PendingRival::new(model, &placement, group))
-    {
+    let hopeful =
+        unscheduled.groups_except(|load, constraints| placement.is_too_full_for(load, constraints));
+    for pending_rival in hopeful.filter_map(|group| PendingRival::new(model, &placement, group)) {
         match pending_rivals.iter_mut().find(|other| other.is_equivalent(&pending_rival)) {
             Some(other) => other.load.add(&pending_rival.load, 1),
             None => pending_rivals.push(pending_rival),
@@ -103,7 +153,11 @@ pub(super) fn schedule_rivals_first<'a>(
     placement: &mut Placement<'a>,
 ) -> Vec<&'a Pod> {
     let mut placed = Vec::new();
-    for group in model.baseline.unscheduled_pods() {
+    let is_too_large = |load: &Load<'_>, _: &NodeConstraints| {
+        model.nodes.iter().all(|node| placement.lacks_room_for(*node, load))
+    };
+    let groups: Vec<_> = model.baseline.unscheduled_pods().groups_except(is_too_large).collect();
+    for group in groups {
         for pod in group.iter().map(|index| model.baseline.pod(*index)) {
             let prepared = PreparedPod::new(&IncomingPod::from_pod(pod));
             let fits = |node: &&NodeId| {

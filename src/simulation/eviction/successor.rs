@@ -1,7 +1,7 @@
 //! Derives the cluster after a drain and an uncordon, as input for the next drain.
 
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use typed_arena::Arena;
 
@@ -61,7 +61,7 @@ impl SnapshotChanges {
                 baseline
             }
             _ => {
-                let mut next = Baseline::new(snapshot);
+                let mut next = Baseline::without_unexplained(snapshot);
                 next.unexplained = baseline.unexplained;
                 next
             }
@@ -154,6 +154,9 @@ fn changes_in(trace: &Trace<'_>, state: &RunState<'_>) -> SnapshotChanges {
         let Some(occupant) = state.as_occupant(&trace.model, index) else {
             continue;
         };
+        if replacement.waiting.is_some() && node.is_empty() {
+            continue;
+        }
         let mut pod = Pod::default();
         let superseded = match (replacement.waiting, replacement.replaces) {
             (Some(waiting), _) => {
@@ -205,7 +208,22 @@ fn changes_in(trace: &Trace<'_>, state: &RunState<'_>) -> SnapshotChanges {
         pod.node_name = node.to_owned().into();
         changes.pods.push((superseded, pod));
     }
+    let replaced: BTreeSet<PodId> = changes.pods.iter().map(|(id, _)| *id).collect();
+    let unreplaced = changes.deleted_pods.iter().filter(|id| !replaced.contains(id));
+    changes.pods.extend(unreplaced.map(|id| (*id, tombstone(trace.model.baseline.pod(*id)))));
     changes
+}
+
+/// Returns a pod that stands in for a deleted one, and has no effect. It keeps the place in the list
+/// of all pods, which would otherwise be copied for each drain.
+fn tombstone(deleted: &Pod) -> Pod {
+    let mut pod = Pod { spec: deleted.spec.clone(), ..Pod::default() };
+    pod.metadata.namespace = deleted.metadata.namespace.clone();
+    pod.metadata.name = deleted.metadata.name.clone();
+    pod.metadata.labels = deleted.metadata.labels.clone();
+    pod.metadata.owner_references = deleted.metadata.owner_references.clone();
+    pod.status.phase = "Succeeded".into();
+    pod
 }
 
 /// Returns the pod's Job if it counts the loss of the pod as a failure.
