@@ -16,6 +16,8 @@ pub(crate) enum NodeDefect<'a> {
     /// This pod of a DaemonSet fails, and other pods get no sandbox, as with a network plugin
     /// (`pkg/kubelet/kuberuntime/kuberuntime_sandbox.go`, createPodSandbox).
     Agent(&'a Pod),
+    /// The pods of several workloads get no sandbox, and nothing shows why.
+    NoSandboxes,
 }
 
 impl NodeDefect<'_> {
@@ -24,6 +26,7 @@ impl NodeDefect<'_> {
         match self {
             Self::CrashLoops => true,
             Self::Agent(agent) => agent.key() == pod.key() || lacks_sandbox(snapshot, pod),
+            Self::NoSandboxes => lacks_sandbox(snapshot, pod),
         }
     }
 
@@ -31,6 +34,7 @@ impl NodeDefect<'_> {
         match self {
             Self::CrashLoops => "every pod on the node crash-loops",
             Self::Agent(_) => "a network agent fails, and new pods stay in ContainerCreating",
+            Self::NoSandboxes => "the pods of several workloads stay in ContainerCreating",
         }
     }
 }
@@ -51,10 +55,24 @@ pub(crate) fn find<'a>(snapshot: &'a Snapshot, node: &str) -> Option<NodeDefect<
         let is_of_node = keys.len() > 1 && keys.iter().any(|key| works_somewhere(snapshot, key));
         return is_of_node.then_some(NodeDefect::CrashLoops);
     }
-    if !pods().any(|pod| lacks_sandbox(snapshot, pod)) {
-        return None;
+    let stuck: Vec<&Pod> = pods().filter(|pod| lacks_sandbox(snapshot, pod)).collect();
+    let since = stuck.iter().map(|pod| pod.status.start_time.get()).max()?;
+    if let Some(agent) = pods().find(|pod| is_failing_agent(snapshot, pod)) {
+        return Some(NodeDefect::Agent(agent));
     }
-    pods().find(|pod| is_failing_agent(snapshot, pod)).map(NodeDefect::Agent)
+
+    // A pod also waits there for its volumes, which is a fault of its own.
+    let suspects = stuck.iter().filter(|pod| pod.spec.claim_names().next().is_none());
+    let mut keys: BTreeSet<_> =
+        suspects.filter_map(|pod| workloads::workload_key(snapshot, pod)).collect();
+    keys.retain(|key| {
+        let mut peers = workloads::pods_of(snapshot, key).into_iter();
+        works_somewhere(snapshot, key)
+            && !peers.any(|pod| pod.node() != Some(node) && lacks_sandbox(snapshot, pod))
+    });
+    let has_started_since =
+        |pod: &Pod| pod.is_ready() && !pod.spec.host_network && pod.status.start_time.get() > since;
+    (keys.len() > 1 && !pods().any(has_started_since)).then_some(NodeDefect::NoSandboxes)
 }
 
 fn works_somewhere(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
@@ -77,4 +95,36 @@ fn is_failing_agent(snapshot: &Snapshot, pod: &Pod) -> bool {
         && workloads::workload_key(snapshot, pod).is_some_and(|key| {
             key.kind == WorkloadKind::DaemonSet && works_somewhere(snapshot, &key)
         })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::testing::snapshot;
+
+    const READY: &str = "{phase: Running, conditions: [{type: Ready, status: 'True'}]}";
+    const CRASHING: &str = "{phase: Running, containerStatuses: [{name: c, restartCount: 9, \
+                            state: {waiting: {reason: CrashLoopBackOff}}}]}";
+
+    /// Returns the defect of n1 for pods that are given as workload, node and status.
+    fn defect(pods: &[(&str, &str, &str)]) -> Option<&'static str> {
+        let pods = pods.iter().map(|(owner, node, status)| {
+            format!(
+                "{{apiVersion: v1, kind: Pod, metadata: {{name: {owner}-{node}, namespace: n, \
+                 ownerReferences: [{{apiVersion: apps/v1, kind: DaemonSet, name: {owner}, controller: true}}]}}, \
+                 spec: {{nodeName: {node}, containers: [{{name: c}}]}}, status: {status}}}\n---\n"
+            )
+        });
+        find(&snapshot(&pods.collect::<String>()), "n1").map(NodeDefect::describe)
+    }
+
+    #[test]
+    fn crash_loops_are_of_the_node_only_if_several_workloads_have_them_only_there() {
+        let (first, second) = (("a", "n1", CRASHING), ("b", "n1", CRASHING));
+        let of_node = Some(NodeDefect::CrashLoops.describe());
+        assert_eq!(defect(&[first, second, ("a", "n2", READY)]), of_node);
+        assert_eq!(defect(&[first, second, ("a", "n2", CRASHING)]), None);
+        assert_eq!(defect(&[first, ("a", "n2", READY)]), None);
+        assert_eq!(defect(&[first, second, ("a", "n2", READY), ("c", "n1", READY)]), None);
+    }
 }

@@ -102,6 +102,10 @@ impl RootCause {
                 "has only pods that crash-loop, although they work elsewhere".to_owned(),
                 format!("drain {node}, and find out why no pod runs there"),
             ),
+            NodeDefect::NoSandboxes => (
+                "starts no new pod, although they run elsewhere".to_owned(),
+                format!("check the container runtime and the network plugin of {node}"),
+            ),
             NodeDefect::Agent(agent) => (
                 format!("starts no new pod, probably because {} fails there", agent.metadata.name),
                 format!("repair pod {}/{}", agent.metadata.namespace, agent.metadata.name),
