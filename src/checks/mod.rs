@@ -84,11 +84,7 @@ pub(crate) fn new_finding(
 
 /// Builds an object reference. An empty `namespace` means that the object is cluster-scoped.
 pub(crate) fn object_ref(kind: &str, namespace: &str, name: &str) -> ObjectRef {
-    ObjectRef {
-        kind: kind.to_owned(),
-        namespace: Some(namespace.to_owned()).filter(|namespace| !namespace.is_empty()),
-        name: name.to_owned(),
-    }
+    ObjectRef::new(kind, namespace, name)
 }
 
 /// Grades a problem: `certain` if it occurs in every simulated outcome, `possible` if it occurs in

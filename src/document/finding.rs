@@ -161,9 +161,9 @@ pub struct Remedy {
     /// An alternative that avoids the problem but has no command, such as adding a node.
     #[serde(skip)]
     pub alternative: Option<String>,
-    /// The Service of a webhook that is down already, if its repair is the remedy.
+    /// The object whose repair is the remedy: a webhook's Service, a full quota or a missing Secret.
     #[serde(skip)]
-    pub broken_service: Option<Box<ObjectRef>>,
+    pub broken_object: Option<Box<ObjectRef>>,
     /// The other node that would take the pod after this step, or after its alternative.
     #[serde(skip)]
     pub spare_node: Option<String>,
@@ -564,6 +564,12 @@ pub struct NotAssessed {
 }
 
 impl ObjectRef {
+    /// An empty namespace means a cluster-scoped object.
+    pub(crate) fn new(kind: &str, namespace: &str, name: &str) -> Self {
+        let namespace = (!namespace.is_empty()).then(|| namespace.to_owned());
+        Self { kind: kind.to_owned(), namespace, name: name.to_owned() }
+    }
+
     pub(crate) fn is(&self, key: &WorkloadKey) -> bool {
         self.is_named(key.kind.as_str(), &key.namespace, &key.name)
     }

@@ -18,6 +18,7 @@ use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_sentence_list, describe_nodes, singular_or_plural,
 };
 use crate::gpustack::values::HOSTNAME_LABEL;
+use crate::kubernetes::readiness::NeverReady;
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::{health, selectors};
@@ -172,6 +173,28 @@ pub(crate) fn quota_need_of_installation(
         return None;
     }
     quota_needs::of_quota(snapshot, &demands, quota)
+}
+
+/// Raises a quota that already rejects pods of the workload's namespace. Those pods would take any
+/// smaller amount, so all events advise the same limits.
+pub(crate) fn raise_full_quota(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+    kubectl: &CommandBuilder,
+) -> Option<Remedy> {
+    let need = quota_needs::with_missing_pods(snapshot, key)?;
+    let patch = raise_quota(&need.namespace, &need.name, &need.limits);
+    let quota = ObjectRef::new("ResourceQuota", &need.namespace, &need.name);
+    let remedy = Remedy::repair(need.describe_repair()).with_command(kubectl.script(patch));
+    Some(Remedy { broken_object: Some(Box::new(quota)), ..remedy })
+}
+
+/// Repairs what keeps new pods from becoming Ready.
+pub(crate) fn of_never_ready(why: &NeverReady) -> Remedy {
+    let missing = why.missing.as_ref();
+    let broken_object =
+        missing.map(|(kind, name)| Box::new(ObjectRef::new(kind, &why.namespace, name)));
+    Remedy { broken_object, ..Remedy::repair(why.step.clone()) }
 }
 
 /// Sets limits of a ResourceQuota, given as names and amounts.

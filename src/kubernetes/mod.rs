@@ -37,6 +37,7 @@ pub(crate) mod host_ports;
 pub(crate) mod inference_pools;
 pub(crate) mod label_index;
 pub mod leases;
+pub(crate) mod missing_config;
 pub(crate) mod names;
 pub(crate) mod new_pod;
 pub(crate) mod node_defects;

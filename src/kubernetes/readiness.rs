@@ -6,7 +6,6 @@
 use crate::cluster::objects::{ContainerWaiting, Deployment, Lease, Pod, PodSpec, ReadinessGate};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::leases::{self, HolderFormat};
-use crate::kubernetes::workloads::{self, WorkloadKey};
 
 /// Prefixes of known gate conditions, each with the Deployment that sets it
 /// (`kubernetes-sigs/aws-load-balancer-controller`, TargetHealthPodConditionTypePrefix;
@@ -27,63 +26,16 @@ pub struct NeverReady {
     /// The repair, of something in `namespace`.
     pub step: String,
     pub namespace: String,
+    /// The kind and the name of the object in `namespace` that the step creates or completes.
+    pub missing: Option<(&'static str, String)>,
 }
 
 const CONFIG_ERROR_REASON: &str = "CreateContainerConfigError";
 
-/// A Secret or a ConfigMap that a kubelet cannot find.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct MissingConfig<'a> {
-    kind: &'static str,
-    namespace: &'a str,
-    name: &'a str,
-}
-
-impl<'a> MissingConfig<'a> {
-    /// The kubelet tries again at every sync, so its report is current while it responds.
-    pub(crate) fn reported_by(snapshot: &Snapshot, pod: &'a Pod) -> Option<Self> {
-        let error = config_error(pod)?;
-        if !snapshot.is_kubelet_responsive(pod) {
-            return None;
-        }
-        Self::from_message(&pod.metadata.namespace, error.message.unshortened())
+pub(super) fn config_error(pod: &Pod) -> Option<&ContainerWaiting> {
+    if pod.metadata.is_terminating() {
+        return None;
     }
-
-    /// Only the text names the object (`pkg/kubelet/kubelet_pods.go`, makeEnvironmentVariables).
-    fn from_message(namespace: &'a str, message: &'a str) -> Option<Self> {
-        let (kind, name) = message.strip_suffix("\" not found")?.split_once(" \"")?;
-        let kind =
-            ["Secret", "ConfigMap"].into_iter().find(|own| own.eq_ignore_ascii_case(kind))?;
-        Some(Self { kind, namespace, name })
-    }
-
-    /// Returns an object that a workload needs, and that a pod of any workload reports as missing.
-    pub(crate) fn needed_by(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<Self> {
-        let waiting = snapshot.pods.cached_unready_pods(|pod: &Pod| config_error(pod).is_some());
-        let mut missing = waiting
-            .filter(|pod| pod.metadata.namespace == key.namespace)
-            .filter_map(|pod| Self::reported_by(snapshot, pod));
-        missing.find(|Self { kind, name, .. }| {
-            workloads::pod_template(snapshot, key)
-                .is_some_and(|template| template.metadata.needs.contains(&format!("{kind}/{name}")))
-        })
-    }
-
-    pub(crate) fn step(&self) -> String {
-        let Self { kind, namespace, name } = self;
-        format!("create {kind} {name} in namespace {namespace}, or correct the references to it")
-    }
-
-    pub(super) fn keeps_from_starting(&self) -> NeverReady {
-        NeverReady {
-            reason: format!("it needs {} {}, which is missing", self.kind, self.name),
-            step: self.step(),
-            namespace: self.namespace.to_owned(),
-        }
-    }
-}
-
-fn config_error(pod: &Pod) -> Option<&ContainerWaiting> {
     waiting_states(pod).find(|waiting| waiting.reason == CONFIG_ERROR_REASON)
 }
 
@@ -98,6 +50,7 @@ pub(crate) fn gate_controller_down(snapshot: &Snapshot, spec: &PodSpec) -> Optio
             reason: format!("its readiness gate needs {}, which has no Ready pod", first.name),
             step: format!("repair {}", first.name),
             namespace: first.namespace.to_string(),
+            missing: None,
         })
     })
 }
@@ -132,15 +85,15 @@ pub(super) fn container_config_error<'p>(
         reason: format!("it has the template of {name}, which is in {CONFIG_ERROR_REASON}"),
         step: format!("repair the configuration of {name}"),
         namespace: namespace.to_owned(),
+        missing: None,
     })
 }
 
-/// Returns why the containers of a pod that is not terminating do not run.
+/// Returns why the containers of a pod do not run.
 fn waiting_states(pod: &Pod) -> impl Iterator<Item = &ContainerWaiting> {
     let statuses =
         pod.status.container_statuses.iter().chain(pod.status.init_container_statuses.iter());
-    let waiting = statuses.filter_map(|status| status.state.waiting.as_ref());
-    waiting.filter(|_| !pod.metadata.is_terminating())
+    statuses.filter_map(|status| status.state.waiting.as_ref())
 }
 
 /// Returns the Lease that a workload's pods seem to need in order to be Ready: its holder is the
@@ -210,15 +163,5 @@ mod tests {
             );
             assert_eq!(gate_controller_down(&cluster, &gated("example.org/own").spec), None);
         }
-    }
-
-    #[test]
-    fn only_a_missing_object_is_read_from_a_message() {
-        let read =
-            |message| MissingConfig::from_message("n", message).map(|own| (own.kind, own.name));
-        assert_eq!(read("secret \"db\" not found"), Some(("Secret", "db")));
-        assert_eq!(read("configmap \"env\" not found"), Some(("ConfigMap", "env")));
-        assert_eq!(read("serviceaccount \"app\" not found"), None);
-        assert_eq!(read("couldn't find key a in Secret n/db"), None);
     }
 }

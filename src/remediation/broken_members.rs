@@ -12,7 +12,9 @@ use crate::document::codes::Code;
 use crate::document::finding::{Finding, Remedy, RemedyTiming};
 use crate::document::findings::Findings;
 use crate::document::kubectl::CommandBuilder;
+use crate::document::origin::Fault;
 use crate::document::preflight::{DrainPreflight, WorkloadLoss};
+use crate::document::risk::Cause;
 use crate::fixes::FixContext;
 use crate::kubernetes::eviction;
 use crate::simulation::health::WorkloadPods;
@@ -24,6 +26,7 @@ use super::risks::causes::{self, EventInfo};
 fn awaits_repair(finding: &Finding) -> bool {
     matches!(finding.code, Code::PdbBlocksDrain | Code::ReplicaNeverReady | Code::RolloutStalls)
         && finding.remedy.timing == RemedyTiming::First
+        && finding.remedy.broken_object.is_none()
         && finding.fix.is_none()
 }
 
@@ -50,17 +53,23 @@ pub(super) fn advise(findings: &mut Findings, context: FixContext<'_>, kubectl: 
         *finding = finding.clone().with_remedy(remedy).with_fault(&why);
     }
     findings.extend(all);
-    advise_on_webhooks(findings, context, kubectl);
-}
 
-/// Gives the pods that a webhook rejects the fix of its outage, such as a scale-up from 0.
-fn advise_on_webhooks(findings: &mut Findings, context: FixContext<'_>, kubectl: &CommandBuilder) {
-    let outages =
-        LazyCell::new(|| present::outages(context.snapshot, context.installs.first(), kubectl));
+    // The pods that a webhook rejects get the repair of its outage, such as a scale-up from 0.
+    let outages = LazyCell::new(|| present::backends::all_outages(&facts));
     findings.set_advice(|finding| {
-        let service = finding.remedy.broken_service.as_deref().filter(|_| finding.fix.is_none())?;
-        let fix = outages.iter().find(|outage| outage.object == *service)?.fix.as_deref()?;
-        Some(Remedy { timing: RemedyTiming::First, ..remedies::from_fix(fix, kubectl) }.into())
+        let broken = finding.remedy.broken_object.as_deref()?;
+        if broken.kind != "Service" || finding.fix.is_some() {
+            return None;
+        }
+        let outage = outages.iter().find(|outage| outage.object == *broken)?;
+        let repair = match outage.fix.as_deref() {
+            Some(fix) => remedies::from_fix(fix, kubectl),
+            // That step does not name the workload, and the finding's own does.
+            None if outage.cause == Some(Cause::Broken(Fault::Starting)) => return None,
+            None => outage.remedy.clone(),
+        };
+        let broken_object = finding.remedy.broken_object.clone();
+        Some(Remedy { timing: RemedyTiming::First, broken_object, ..repair }.into())
     });
 }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::gitops::Sync;
+use crate::checks::change::references;
 use crate::cluster::change_lookups::{ObjectId, Presence};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::HELM;
@@ -12,6 +13,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, pluralize};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::apply::edit::{ObjectEdit, str_or_empty};
+use crate::simulation::apply::recovery;
 
 use super::deletions;
 use super::helm::{self, Release};
@@ -199,6 +201,15 @@ impl Manifests {
     /// Returns all objects except [`Self::hooks`].
     pub(super) fn documents(&self) -> impl Iterator<Item = &Value> {
         self.objects.iter().filter_map(|it| it.object.as_ref()).chain(&self.others)
+    }
+
+    /// Starts the pods that wait for one of these Secrets and ConfigMaps, as their kubelets will.
+    pub(super) fn start_waiting_pods(&self, snapshot: &mut Snapshot) {
+        recovery::start_pods_with_config(snapshot, |missing| {
+            let id = ObjectId::new("", missing.kind, missing.namespace, missing.name);
+            let mut provided = self.documents().filter(|object| ObjectId::of(object).is_same(&id));
+            provided.any(|object| missing.key.is_none_or(|key| references::has_key(object, key)))
+        });
     }
 
     /// Returns the Jobs and Pods that the operation creates as hooks.

@@ -6,6 +6,7 @@ use crate::cluster::change_lookups::{ObjectId, Rejection, RejectionCause};
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::SecurityFacts;
 use crate::cluster::objects::command_lines;
+use crate::cluster::objects::required_config;
 use crate::cluster::objects::{
     Applier, LAST_APPLIED_ANNOTATION, ManagedFields, PodTemplate, RESTARTED_AT, SETS_REPLICAS,
     from_json,
@@ -40,6 +41,7 @@ pub(super) fn from_server(
             let mut new: PodTemplate = from_json(template).ok()?;
             new.metadata.digest = from_json::<PodTemplate>(old).ok()?.metadata.digest.changed();
             new.metadata.security = SecurityFacts::default().with_template(template);
+            new.metadata.needs = required_config(template);
             from_json(&new).ok()
         };
         let is_same = *template == live["spec"]["template"];
@@ -225,7 +227,7 @@ fn template_with_manifest_digest(
     }
     template.metadata.security = SecurityFacts::default().with_template(manifest);
     template.metadata.reloader.clone_from(&old.metadata.reloader);
-    template.metadata.needs.clone_from(&old.metadata.needs);
+    template.metadata.needs = required_config(manifest);
     template.metadata.restarted_at.clone_from(&old.metadata.restarted_at);
     // The digest skips this annotation, because it is usually set by hand.
     if manifest["metadata"]["annotations"][RESTARTED_AT]

@@ -328,11 +328,12 @@ fn apply_manifests(
 
 /// Applies webhooks last, as Helm does, because they would reject the pods that serve them.
 fn apply_with_webhooks_last(
-    snapshot: Snapshot,
+    mut snapshot: Snapshot,
     manifests: &Manifests,
     omitted: OmittedFields,
     seed: usize,
 ) -> Result<Snapshot, String> {
+    manifests.start_waiting_pods(&mut snapshot);
     let mut edits = manifests.apply_to(&snapshot, omitted)?.into_edits()?;
     edits.iter_mut().for_each(|edit| merge::restore_autoscaled_replicas(&snapshot, edit));
     let (last, first) =

@@ -113,6 +113,7 @@ impl<'a> Staging<'a> {
             self.recreated.insert(deletions::key_of_id(id), deletion);
         }
         self.store(&edits)?;
+        manifests.start_waiting_pods(&mut self.snapshot);
         self.account.add(manifests, &deleted, (&before, &self.snapshot));
         self.store_operator_edits()?;
         let dropped = deleted.iter().filter(|it| it.cause == DeletionCause::Requested);

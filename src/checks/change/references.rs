@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::cluster::change_lookups::ObjectId;
-use crate::cluster::objects::config_sources;
+use crate::cluster::objects::{config_keys, config_sources};
 use crate::simulation::apply::edit::{array_items, str_or_empty};
 
 /// The fields of a pod spec that name an object, with its group, its kind, and whether it is
@@ -59,11 +59,10 @@ pub(crate) fn required(spec: &Value, namespace: &str) -> Vec<Reference> {
 }
 
 fn config_reference(kind: &str, namespace: &str, name: &str, source: &Value) -> Option<Reference> {
-    let keys = array_items(&source["items"]).iter().chain([source]);
     // Every namespace has `kube-root-ca.crt`.
     (source["optional"] != true && name != "kube-root-ca.crt").then(|| Reference {
         id: ObjectId::new("", kind, namespace, name),
-        keys: keys.filter_map(|it| it["key"].as_str()).map(str::to_owned).collect(),
+        keys: config_keys(source).map(str::to_owned).collect(),
     })
 }
 

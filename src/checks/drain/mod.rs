@@ -181,7 +181,7 @@ impl CheckContext<'_> {
 
     /// Advises repairing the existing fault that keeps replacements from becoming Ready.
     fn repair_remedy(&self, why: &NeverReady) -> Remedy {
-        Remedy::repair(why.step.clone()).with_command(self.kubectl.read_only_script([
+        crate::fixes::repair::of_never_ready(why).with_command(self.kubectl.read_only_script([
             "get",
             "pods",
             "-n",

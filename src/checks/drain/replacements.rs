@@ -166,6 +166,8 @@ pub(super) fn not_created_issue(
     let quota_command = not_created
         .iter()
         .find_map(|(end, _, controller)| raise_quota_command(context, end, *controller));
+    let exceeds_quota = (not_created.iter())
+        .any(|(end, _, controller)| end.quota_rejection(&trace.model, *controller).is_some());
     let is_not = if frequency == Frequency::Always { "is not" } else { "may not be" };
     let until = if is_permanent {
         "until you fix the cause".to_owned()
@@ -192,6 +194,12 @@ pub(super) fn not_created_issue(
         message: format!("{effect}{cause}"),
         remedy: Advice::from(match (webhook_remedy, quota_command) {
             (Some(repair), _) => repair,
+            _ if exceeds_quota
+                && let Some(raise) =
+                    repair::raise_full_quota(context.snapshot, &entry.key, context.kubectl) =>
+            {
+                raise
+            }
             (None, Some((name, command))) => {
                 Remedy::repair(format!("raise quota {name}")).with_command(command)
             }

@@ -66,8 +66,8 @@ impl<'m, 'a> UnavailableWebhooks<'m, 'a> {
         let pods = (!namespace.is_empty()).then(|| {
             context.kubectl.read_only_script(["get", "pods", "-n", namespace, "-o", "wide"])
         });
-        let broken_service = Some(Box::new(object_ref("Service", namespace, name)));
-        Some(Remedy { broken_service, ..Remedy::repair(repair).with_command(pods) })
+        let broken_object = Some(Box::new(object_ref("Service", namespace, name)));
+        Some(Remedy { broken_object, ..Remedy::repair(repair).with_command(pods) })
     }
 
     /// Returns the remedy for webhooks that the drain itself takes down.

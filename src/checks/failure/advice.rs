@@ -7,10 +7,10 @@ use crate::document::finding::Remedy;
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
 use crate::document::risk;
 use crate::fixes::node_label;
-use crate::fixes::{FixContext, lasting, recommended, spread, unplaced};
+use crate::fixes::{FixContext, lasting, recommended, repair, spread, unplaced};
 use crate::gpustack::models::{self, MODEL_KIND};
+use crate::kubernetes::missing_config::MissingConfig;
 use crate::kubernetes::node_lifecycle::lost_zone;
-use crate::kubernetes::readiness::MissingConfig;
 use crate::kubernetes::scheduling::{IncomingPod, UnplacedPod};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::health::{WorkloadPods, is_starting};
@@ -131,9 +131,18 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
             if let Some(missing) =
                 MissingConfig::needed_by(context.snapshot, &super::severity::key_of(row)) =>
         {
-            return Remedy::repair(missing.step());
+            return repair::of_never_ready(&missing.keeps_from_starting());
         }
         Cause::NotRunning => format!("remove what keeps a new pod of {name} from running"),
+        Cause::Quota
+            if let Some(raise) = repair::raise_full_quota(
+                context.snapshot,
+                &super::severity::key_of(row),
+                context.kubectl,
+            ) =>
+        {
+            return raise;
+        }
         Cause::Quota => {
             format!("raise the quota of namespace {} by one pod of {name}", row.namespace)
         }

@@ -56,6 +56,11 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     covered.filter_map(|backend| backend.finding()).collect()
 }
 
+/// Reports the webhooks and APIs of any namespace that are down.
+pub(crate) fn all_outages(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+    dead_backends(facts).iter().filter_map(DeadBackend::finding).collect()
+}
+
 /// Reports the critical backends of any namespace that are down.
 pub(super) fn critical_outages(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let mut backends = dead_backends(facts);

@@ -13,8 +13,8 @@ use crate::fixes::{lasting, repair, scale};
 use crate::kubernetes::clock;
 use crate::kubernetes::crash_loops;
 use crate::kubernetes::health::{self, Activity, PodFault, StartStep};
+use crate::kubernetes::missing_config::MissingConfig;
 use crate::kubernetes::node_defects::{self, NodeDefect};
-use crate::kubernetes::readiness::MissingConfig;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::health::WorkloadPods;
 
@@ -282,15 +282,15 @@ impl RootCause {
                         waiting.message.clause()
                     }
                 });
-                let step = match MissingConfig::reported_by(facts.snapshot, pod) {
-                    Some(missing) => missing.step(),
-                    None => format!("create what is missing, or fix the configuration of {name}"),
-                };
-                (
-                    Fault::Config,
-                    format!("cannot start a container ({})", why.unwrap_or_default()),
-                    step,
-                )
+                let predicate = format!("cannot start a container ({})", why.unwrap_or_default());
+                if let Some(missing) = MissingConfig::reported_by(facts.snapshot, pod) {
+                    let Remedy { text, broken_object, .. } =
+                        repair::of_never_ready(&missing.keeps_from_starting());
+                    let remedy = Remedy { broken_object, ..describe_pod(facts, text, pod) };
+                    return Self::in_workload(state, Fault::Config, predicate, remedy);
+                }
+                let step = format!("create what is missing, or fix the configuration of {name}");
+                (Fault::Config, predicate, step)
             }
             PodFault::Unschedulable => return super::pending::cause(state, pod, true),
             PodFault::Unready => return Self::unready(state, pod),

@@ -97,7 +97,7 @@ fn full_quota(
     let namespace = &state.key.namespace;
     let needs = state.facts.quota_needs(namespace);
     let step = match needs.iter().find(|need| need.name == quota) {
-        Some(need) => format!("{}, or free some of it", need.describe_step()),
+        Some(need) => need.describe_repair(),
         None => general_step,
     };
     let remedy = inspect(state.facts, step, &["describe", "resourcequota", quota, "-n", namespace]);

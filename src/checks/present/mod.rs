@@ -8,7 +8,7 @@
 //! The other modules are standing checks that report one kind of symptom each. Their findings carry
 //! an [`Origin`](crate::document::origin::Origin), by which `remediation` groups them.
 
-pub(super) mod backends;
+pub(crate) mod backends;
 pub(super) mod budgets;
 mod cause;
 pub(super) mod clocks;

@@ -17,7 +17,7 @@ use crate::fixes::strategy::{self, Patch};
 use crate::fixes::{Blocker, Cost, Fix, FixContext, lasting, recommended, repair};
 use crate::gpustack::values::Field;
 use crate::gpustack::{install, values};
-use crate::kubernetes::readiness::MissingConfig;
+use crate::kubernetes::missing_config::MissingConfig;
 use crate::kubernetes::scheduling::{BrokenSpread, Constraint};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::{admission, health, node_defects};
@@ -171,7 +171,6 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
         }
         Stall::Webhook(name, _) => format!("bring up the pods that serve webhook {name}. An exemption from it also works, but skips its checks"),
         Stall::FailingWebhook(failure) => failure.repair(),
-        Stall::NotRunning(_) if let Some(missing) = MissingConfig::needed_by(snapshot, &workload.key()) => missing.step(),
         Stall::NotRunning(_) => "repair what keeps the new pod from running".to_owned(),
         Stall::ShortProbe(_) => "give it a startup probe that allows its whole start".to_owned(),
         Stall::NeedsLease(_) => {
@@ -428,7 +427,7 @@ impl Assessment<'_> {
         }
         let manual =
             if stall.awaits_repair() { Remedy::repair(manual) } else { Remedy::new(manual) };
-        let manual = Remedy { broken_service: awaited_service(self.snapshot, stall), ..manual };
+        let manual = Remedy { broken_object: awaited_service(self.snapshot, stall), ..manual };
         Some(finding.with_remedy(advice.unwrap_or_else(|| manual.into())))
     }
 
@@ -438,7 +437,6 @@ impl Assessment<'_> {
         if !matches!(stall, Stall::NotRunning(_))
             || key.kind == WorkloadKind::DaemonSet
             || rollout.missing.is_some()
-            || MissingConfig::needed_by(self.snapshot, &key).is_some()
         {
             return None;
         }
@@ -623,6 +621,15 @@ pub(crate) fn advice_for_cause(
             let nodes = waits_for.iter().filter_map(|name| snapshot.nodes.find("", name));
             let nodes: Vec<_> = nodes.filter(|node| repair::can_return(snapshot, node)).collect();
             repair::return_of_nodes(snapshot, &nodes, kubectl).map(Advice::from)
+        }
+        Stall::NotRunning(_) => {
+            let missing = MissingConfig::needed_by(snapshot, &key)?;
+            Some(repair::of_never_ready(&missing.keeps_from_starting()).into())
+        }
+        Stall::Quota { .. }
+            if let Some(raise) = repair::raise_full_quota(snapshot, &key, kubectl) =>
+        {
+            Some(raise.into())
         }
         Stall::Quota { quota, .. } => {
             let need = repair::quota_need_of_installation(context, &key, quota)?;

@@ -272,9 +272,9 @@ fn stall_remedy(facts: &ClusterFacts<'_>, next: &NextRollout) -> Advice {
     let manual = next.stall.as_ref().map(|it| manual_remedy(facts.snapshot, workload, it));
     let manual = manual.unwrap_or_default();
     let Some(PatchedRollout { patch, result }) = &next.fix else {
-        let broken_service =
+        let broken_object =
             next.stall.as_ref().and_then(|stall| awaited_service(facts.snapshot, stall));
-        return Remedy { broken_service, ..Remedy::new(manual) }.into();
+        return Remedy { broken_object, ..Remedy::new(manual) }.into();
     };
     let cost = match result.goes_down {
         Frequency::Never => Cost::Result(format!("if it should stay as it is, {manual}")),

@@ -66,8 +66,8 @@ pub use template_digest::{DigestedTemplate, TemplateDigest};
 pub(crate) use template_digest::{
     RESTARTED_AT, is_default as is_default_in_template, without_full_digest,
 };
-pub(crate) use template_facts::config_sources;
 pub use template_facts::{ReloaderFacts, SecurityFacts};
+pub(crate) use template_facts::{config_keys, config_sources, required_config};
 pub use volumes::*;
 pub use workload_kind::WorkloadKind;
 pub use workloads::*;

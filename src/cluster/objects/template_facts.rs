@@ -86,12 +86,22 @@ impl ReloaderFacts {
     }
 }
 
-/// Returns the Secrets and ConfigMaps without which no pod of a template starts, as `Secret/NAME`.
-pub(super) fn required_config(template: &Value) -> Vec<String> {
-    let sources = config_sources(&template["spec"]).into_iter();
-    let required = sources.filter(|(_, _, source)| source["optional"] != true);
-    let names: BTreeSet<_> = required.map(|(kind, name, _)| (kind, name)).collect();
-    names.into_iter().map(|(kind, name)| format!("{kind}/{name}")).collect()
+/// Returns the Secrets and ConfigMaps without which no pod of a template starts, as `Secret/NAME`,
+/// and their required keys, as `Secret/NAME/KEY`.
+pub(crate) fn required_config(template: &Value) -> Vec<String> {
+    let mut needs = BTreeSet::new();
+    for (kind, name, source) in config_sources(&template["spec"]) {
+        if source["optional"] != true {
+            needs.insert(format!("{kind}/{name}"));
+            needs.extend(config_keys(source).map(|key| format!("{kind}/{name}/{key}")));
+        }
+    }
+    needs.into_iter().collect()
+}
+
+/// Returns the keys that a reference to a Secret or a ConfigMap names.
+pub(crate) fn config_keys(source: &Value) -> impl Iterator<Item = &str> {
+    items(&source["items"]).chain([source]).filter_map(|entry| entry["key"].as_str())
 }
 
 /// Returns the kind and the name of each Secret and ConfigMap in a pod spec, with its reference.
@@ -139,6 +149,19 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+
+    #[test]
+    fn a_template_needs_the_objects_and_keys_that_are_not_optional() {
+        let key = |key, optional| json!({"valueFrom": {"secretKeyRef": {"name": "db", "key": key, "optional": optional}}});
+        let files = json!({"configMap": {"name": "files", "items": [{"key": "a.conf"}]}});
+        let extra = json!({"secret": {"secretName": "extra", "optional": true}});
+        let container = json!({"env": [key("user", false), key("port", true)]});
+        let template = json!({"spec": {"containers": [container], "volumes": [files, extra]}});
+        assert_eq!(
+            required_config(&template),
+            ["ConfigMap/files", "ConfigMap/files/a.conf", "Secret/db", "Secret/db/user"]
+        );
+    }
 
     #[test]
     fn only_harmful_values_are_security_facts() {

@@ -34,7 +34,8 @@ slim! {
         security: SecurityFacts,
         /// Not a field of the API. Only a workload with an annotation of Reloader has it.
         reloader: Option<Box<ReloaderFacts>>,
-        /// Not a field of the API: the Secrets and ConfigMaps that its pods need, as `Secret/NAME`.
+        /// Not a field of the API: the Secrets and ConfigMaps that its pods need, as `Secret/NAME`,
+        /// and their keys, as `Secret/NAME/KEY`.
         needs: Vec<String>,
     }
 

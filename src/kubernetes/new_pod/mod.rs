@@ -12,6 +12,7 @@ use crate::cluster::dry_run_results::CreationResult;
 use crate::cluster::objects::{Pod, PodTemplate, StringMap};
 use crate::cluster::snapshot::{NotRead, Snapshot};
 
+use super::missing_config::MissingConfig;
 use super::readiness::{self, NeverReady};
 use super::scheduling::{IncomingPod, Placement};
 use super::workloads::{self, WorkloadKey};
@@ -110,8 +111,7 @@ fn never_ready(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> Option<NeverReady> 
 }
 
 fn missing_config(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> Option<NeverReady> {
-    let missing = readiness::MissingConfig::needed_by(snapshot, new.workload)?;
-    new.keeps_template().then(|| missing.keeps_from_starting())
+    Some(MissingConfig::needed_by(snapshot, new.workload)?.keeps_from_starting())
 }
 
 fn template_fault(new: &NewPod<'_, '_>) -> Option<NeverReady> {
@@ -125,5 +125,6 @@ fn template_fault(new: &NewPod<'_, '_>) -> Option<NeverReady> {
         reason,
         step: format!("repair the template of {name}"),
         namespace: namespace.clone(),
+        missing: None,
     })
 }

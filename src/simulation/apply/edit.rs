@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use crate::cluster::kinds::Kind;
 use crate::cluster::objects::RESTARTED_AT;
-use crate::cluster::objects::{Meta, PodTemplate, from_json};
+use crate::cluster::objects::{Meta, PodTemplate, from_json, required_config};
 use crate::cluster::snapshot::{Scope, Snapshot};
 use crate::kubernetes::workloads::WorkloadKey;
 
@@ -73,14 +73,29 @@ impl ObjectEdit {
             meta.remove("annotations");
         }
         if rest.sets_unread_template_field()
-            && let Some(Value::String(digest)) = self
-                .object
-                .as_mut()
-                .and_then(|object| object.pointer_mut("/spec/template/metadata/digest"))
+            && let Some(template) =
+                self.object.as_mut().and_then(|object| object.pointer_mut("/spec/template"))
         {
-            digest.push('+');
+            if let Some(Value::String(digest)) = template.pointer_mut("/metadata/digest") {
+                digest.push('+');
+            }
+            // A snapshot does not show which of the old references the command overwrites.
+            if sets_config_reference(template) {
+                template["metadata"]["needs"] = required_config(template).into();
+            }
         }
     }
+}
+
+/// Returns whether an edit has set a variable or a volume of the kinds that snapshots drop.
+fn sets_config_reference(template: &Value) -> bool {
+    let Some(read) = read_template_fields(template) else { return false };
+    let variables = |template: &Value| -> Vec<Value> {
+        let lists = ["containers", "initContainers"].map(|list| &template["spec"][list]);
+        let containers = lists.into_iter().flat_map(array_items);
+        containers.flat_map(|own| [own["env"].clone(), own["envFrom"].clone()]).collect()
+    };
+    variables(template) != variables(&read) || !required_config(template).is_empty()
 }
 
 /// Returns an object after a JSON merge patch.

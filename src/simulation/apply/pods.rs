@@ -25,13 +25,13 @@ pub(super) fn scale(
     seed: usize,
 ) -> Result<(), String> {
     let (before, current) = (active_pods(old, old, key), active_pods(old, new, key));
-    let Some(template) = workloads::pod_template(new, key).cloned() else {
+    if workloads::pod_template(new, key).is_none() {
         // Without a template, the workload was deleted or its kind is not simulated.
         if workloads::pod_template(old, key).is_some() {
             delete(new, &current);
         }
         return Ok(());
-    };
+    }
     if key.kind == WorkloadKind::Deployment && controller_names(&before).len() > 1 {
         return replace_during_rollout(old, new, key, &before, &current);
     }
@@ -43,19 +43,37 @@ pub(super) fn scale(
     delete(new, &surplus);
     let missing = wanted.saturating_sub(current.len() - surplus.len());
     if missing > 0 {
-        let model = match before.first() {
-            Some(pod) => pending_copy(new, pod),
-            None => first_pod(new, key, template),
-        };
-        let cause = match workloads::pod_template(old, key) {
-            None => Cause::Creation,
-            Some(_) if wanted > before.len() => Cause::ScaleUp,
-            Some(_) => Cause::Replacement,
-        };
-        add_if_admitted(new, (key, cause), new_pods(new, key, &model, missing))?;
+        let added = admitted_pods(old, new, key, &before, missing)?;
+        replace(new, &[], added);
     }
     resize_replica_sets(new, slice::from_ref(key));
     Ok(())
+}
+
+/// Returns more pods of a workload, if admission allows them. `before` has its pods in `old`.
+pub(super) fn admitted_pods(
+    old: &Snapshot,
+    new: &mut Snapshot,
+    key: &WorkloadKey,
+    before: &[Pod],
+    count: usize,
+) -> Result<Vec<Pod>, String> {
+    let model = match (before.first(), workloads::pod_template(new, key)) {
+        (Some(pod), _) => pending_copy(new, pod),
+        (None, Some(template)) => first_pod(new, key, template.clone()),
+        (None, None) => return Ok(Vec::new()),
+    };
+    let wanted = usize::try_from(desired_replicas(new, key)).unwrap_or(0);
+    let cause = match workloads::pod_template(old, key) {
+        None => Cause::Creation,
+        Some(_) if wanted > before.len() => Cause::ScaleUp,
+        Some(_) => Cause::Replacement,
+    };
+    let pods = new_pods(new, key, &model, count);
+    if let Some(pod) = pods.first() {
+        admission::check_new_pods(new, (key, cause), pod, pods.len())?;
+    }
+    Ok(pods)
 }
 
 /// Replaces the lost pods of a Deployment whose rollout has not finished, each in its ReplicaSet.

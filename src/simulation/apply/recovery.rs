@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use crate::cluster::objects::{Condition, NodeCondition, Pod, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::health;
-use crate::kubernetes::workloads::{self, WorkloadKey};
+use crate::kubernetes::missing_config::MissingConfig;
+use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
 
-use super::{budgets, nodes, scheduler};
+use super::{budgets, nodes, pods, scheduler};
 
 /// Returns the cluster in which these nodes are Ready, and so are their pods and the pods of these
 /// workloads on nodes that work.
@@ -54,15 +55,57 @@ pub(crate) fn recover(
     // A StatefulSet creates its next pod once the previous ones are Ready
     // (`pkg/controller/statefulset/stateful_set_control.go`, processReplica).
     to_scale.extend(keys.iter().filter(|key| key.kind == WorkloadKind::StatefulSet).cloned());
-    // A pod that cannot be created or scheduled stays missing, which only understates the repair.
-    for key in to_scale.iter().filter(|key| workloads::desired_replicas(old, key).is_some()) {
-        let _ = super::scale(old, &mut new, key, 0);
-    }
+    create_missing_pods(old, &mut new, &to_scale);
     let _ = scheduler::schedule_without_preemption(&mut new, 0);
     budgets::recompute_all(&mut new);
     count_ready_replicas(&mut new);
     clear_failed_progress(&mut new, keys);
     new
+}
+
+/// A pod that cannot be created or scheduled stays missing, which only understates the repair.
+fn create_missing_pods(old: &Snapshot, new: &mut Snapshot, keys: &BTreeSet<WorkloadKey>) {
+    let (mut added, mut one_by_one) = (Vec::new(), Vec::new());
+    for key in keys {
+        let Some(desired) = workloads::desired_replicas(old, key) else { continue };
+        let mut active = workloads::pods_of(old, key);
+        active.retain(|pod| replica_set::is_active(pod));
+        let missing = usize::try_from(desired).unwrap_or(0).saturating_sub(active.len());
+        if missing == 0 || workloads::is_oversized(old, key, Some(desired)) {
+            continue;
+        }
+        // Each addition copies the list of all pods. Only a quota has to see the earlier ones.
+        if key.kind == WorkloadKind::StatefulSet
+            && old.quotas.loaded_in_namespace(&key.namespace).is_empty()
+        {
+            let before: Vec<Pod> = active.into_iter().cloned().collect();
+            added.extend(pods::admitted_pods(old, new, key, &before, missing).unwrap_or_default());
+        } else {
+            one_by_one.push(key);
+        }
+    }
+    pods::replace(new, &[], added);
+    for key in one_by_one {
+        let _ = super::scale(old, new, key, 0);
+    }
+}
+
+/// Starts the pods that wait for a Secret or a ConfigMap that `is_provided`.
+pub(crate) fn start_pods_with_config(
+    snapshot: &mut Snapshot,
+    is_provided: impl Fn(MissingConfig<'_>) -> bool,
+) {
+    let waiting = MissingConfig::all(snapshot).filter(|(_, missing)| is_provided(*missing));
+    let started = waiting.filter_map(|(pod, _)| {
+        let (namespace, name) = pod.key();
+        Some((snapshot.pods.id_of(namespace, name)?, make_ready(pod.clone())))
+    });
+    let started: Vec<_> = started.collect();
+    if !started.is_empty() {
+        snapshot.objects.pods.replace_pods([], started);
+        budgets::recompute_all(snapshot);
+        count_ready_replicas(snapshot);
+    }
 }
 
 /// A Deployment reports no failure any more once its new pods are Ready.

@@ -477,6 +477,8 @@ fn initial_state<'a>(model: &Model<'a>, chooser: &mut Chooser) -> RunState<'a> {
         model.controllers.iter().any(|controller| controller.may_stay_unready())
             && chooser.pick_bool();
     state.retries_restarted_pods = model.may_retry_restarted_pod() && chooser.pick_bool();
+    state.rivals_take_quota =
+        model.quotas.iter().any(|applied| !applied.rivals.is_empty()) && chooser.pick_bool();
     // Creation order matters if a quota cannot fit all replacements.
     let mut left: Vec<ControllerId> = model
         .controllers

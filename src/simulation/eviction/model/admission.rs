@@ -373,11 +373,17 @@ impl<'p, 'a> AdmissionPass<'p, 'a> {
             (known.quota.namespace(), known.quota.name()) == (quota.namespace(), quota.name())
         }) {
             Some(known) => known.controllers.push(index),
-            None => self.quotas.push(AppliedQuota {
-                quota: quota.clone(),
-                controllers: vec![index],
-                candidates: self.charged_candidates(quota, quota.namespace()),
-            }),
+            None => {
+                let rejected = self.scope.baseline.pods_rejected_by_quotas(quota.namespace());
+                let rivals = (rejected.iter())
+                    .filter(|pods| pods.quotas.iter().any(|name| name == quota.name()));
+                self.quotas.push(AppliedQuota {
+                    quota: quota.clone(),
+                    controllers: vec![index],
+                    candidates: self.charged_candidates(quota, quota.namespace()),
+                    rivals: rivals.cloned().collect(),
+                });
+            }
         }
     }
 

@@ -14,6 +14,7 @@
 mod admission;
 mod budgets;
 mod candidates;
+mod controllers;
 mod deletion_blockers;
 mod failure;
 mod owners;
@@ -55,6 +56,7 @@ use crate::kubernetes::scheduling::load::Load;
 use crate::kubernetes::startup::StartupRange;
 use crate::kubernetes::webhook_failures::CallFailure;
 use crate::kubernetes::workloads::{Owner, ReplacementTiming, WorkloadKey};
+use crate::simulation::quota_needs::RejectedPods;
 
 use self::{
     admission::AdmissionPass, budgets::BudgetPass, deletion_blockers::DeletionBlockerPass,
@@ -334,6 +336,8 @@ pub struct AppliedQuota<'a> {
     pub controllers: Vec<ControllerId>,
     /// The candidates that count against the quota, each with the usage that its deletion frees.
     pub candidates: Vec<(CandidateId, QuotaUsage)>,
+    /// The missing pods that compete for that usage.
+    pub(crate) rivals: Vec<RejectedPods>,
 }
 
 /// All objects that affect a drain. The model is immutable and shared by all simulation runs.

@@ -214,6 +214,8 @@ pub struct RunState<'a> {
     pub termination_grace: TerminationGrace,
     /// The controllers that are subject to quotas, in the order in which they create replacements.
     pub quota_order: Vec<ControllerId>,
+    /// Whether the missing pods of other workloads get freed quota ahead of the replacements.
+    pub rivals_take_quota: bool,
     /// Whether the run ignored the scheduler's scores.
     pub adversarial: bool,
     /// Each preempting controller with its victim.
@@ -255,6 +257,7 @@ impl PartialEq for RunState<'_> {
             third_parties_cooperate,
             termination_grace,
             quota_order,
+            rivals_take_quota,
             adversarial,
             preempted,
             operators_deny,
@@ -277,6 +280,7 @@ impl PartialEq for RunState<'_> {
             && *third_parties_cooperate == other.third_parties_cooperate
             && *termination_grace == other.termination_grace
             && *quota_order == other.quota_order
+            && *rivals_take_quota == other.rivals_take_quota
             && *adversarial == other.adversarial
             && *preempted == other.preempted
             && *operators_deny == other.operators_deny
@@ -342,6 +346,7 @@ impl<'a> RunState<'a> {
             third_parties_cooperate,
             termination_grace,
             quota_order: Vec::new(),
+            rivals_take_quota: false,
             adversarial: false,
             preempted: BTreeSet::new(),
             operators_deny: false,

@@ -109,7 +109,20 @@ impl<'a> RunState<'a> {
             model.quotas.iter().filter(|applied| applied.controllers.contains(&controller));
         let charge = &model.controllers[controller].start_requests.quota_usage;
         quotas.find_map(|applied| {
-            applied.quota.rejection_message(&self.quota_usage_change(model, applied), charge)
+            let mut change = self.quota_usage_change(model, applied);
+            let own = &model.workload_of(controller).key;
+            for rival in &applied.rivals {
+                if !self.rivals_take_quota || rival.key == *own {
+                    continue;
+                }
+                for _ in 0..rival.count {
+                    if applied.quota.rejection_message(&change, &rival.charge).is_some() {
+                        break;
+                    }
+                    change.add(&rival.charge);
+                }
+            }
+            applied.quota.rejection_message(&change, charge)
         })
     }
 

@@ -1,0 +1,32 @@
+# A new pod of api shows that Secret db has lost its key `password`. pay reads that key too, and web reads another.
+nodes: [n1, n2, n3, n4]
+run:
+  shop/api:
+    on: [n2, n3]
+    container: &needs {env: [{name: A, valueFrom: {secretKeyRef: {name: db, key: password}}}]}
+    each:
+      - {}
+      - status:
+          phase: Pending
+          conditions: [{type: Ready, status: 'False'}]
+          containerStatuses: [{name: main, state: {waiting: {reason: CreateContainerConfigError, message: couldn't find key password in Secret shop/db}}}]
+  shop/pay: {on: [n1], container: *needs}
+  shop/web: {on: [n4, n2], container: {env: [{name: A, valueFrom: {secretKeyRef: {name: db, key: host}}}]}}
+cases:
+  a drain does not replace a pod that needs it:
+    {ask: [n1], verdict: unsafe, outcome: finishes, exit: 1, findings: [replica-never-ready], shows: &step [add key password to Secret db in namespace shop], saved: true}
+  nor does a failure:
+    {ask: [node-failure, n1], verdict: unsafe, exit: 1, findings: [failure-stays-down], shows: *step}
+  the audit has the same step:
+    {ask: [audit, -n, shop], verdict: unsafe, exit: 1, findings: [replicas-not-ready], shows: *step, hides: [kubectl get pods]}
+  another key does no harm:
+    {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replica-never-ready]}
+  a new image needs it, too:
+    {ask: [rollout-preflight, --with, kubectl set image deployment/pay main=pay:2 -n shop], verdict: unsafe, exit: 1, findings: [rollout-stalls], shows: *step}
+  a change that overwrites the variable starts:
+    {ask: [rollout-preflight, --with, kubectl set env deployment/pay A=1 -n shop], verdict: safe, exit: 0, absent: [rollout-stalls]}
+  so does one that brings the key:
+    ask: [rollout-preflight, --with, kubectl apply -f tests/clusters/with/secret-with-a-password.yaml, --with, kubectl set image deployment/pay main=pay:2 -n shop]
+    verdict: safe
+    exit: 0
+    absent: [rollout-stalls]

@@ -1,0 +1,4 @@
+apiVersion: v1
+kind: Secret
+metadata: {name: db, namespace: shop}
+stringData: {host: db, password: example}
