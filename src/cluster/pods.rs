@@ -126,6 +126,15 @@ impl Listing<Pod> {
         self.cached_in(0..self.storage.items.len(), replaced, filter)
     }
 
+    /// Like [`Self::cached_pods`], for a status that only a kubelet reports. No simulation gives it to
+    /// another pod, so this looks at no further replacement.
+    pub(crate) fn cached_original_pods<F: Fn(&Pod) -> bool + Copy + 'static>(
+        &self,
+        filter: F,
+    ) -> impl Iterator<Item = &Pod> + use<'_, F> {
+        self.cached_in(0..self.storage.items.len(), std::iter::empty(), filter)
+    }
+
     fn cached_in<F: Fn(&Pod) -> bool + Copy + 'static, I: Iterator<Item = usize>>(
         &self,
         range: Range<usize>,

@@ -48,7 +48,7 @@ impl<'a> MissingConfig<'a> {
 
     /// Returns all reports, each with its pod.
     pub(crate) fn all(snapshot: &'a Snapshot) -> impl Iterator<Item = (&'a Pod, Self)> {
-        let waiting = snapshot.pods.cached_unready_pods(|pod: &Pod| config_error(pod).is_some());
+        let waiting = snapshot.pods.cached_original_pods(|pod: &Pod| config_error(pod).is_some());
         waiting.filter_map(|pod| Some((pod, Self::reported_by(snapshot, pod)?)))
     }
 

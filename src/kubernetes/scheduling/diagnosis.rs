@@ -274,7 +274,9 @@ impl<'q> UnplacedPod<'q, '_> {
             };
             !(taken.contains(name) && keeps_apart())
         };
-        if refusals.iter().any(|refusal| is_free(refusal) && !self.is_control_plane(refusal.0)) {
+        if !refusals.iter().all(is_free)
+            && refusals.iter().any(|refusal| is_free(refusal) && !self.is_control_plane(refusal.0))
+        {
             refusals.retain(is_free);
         }
     }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::Pod;
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::node_defects;
 
 use super::inter_pod_affinity::required_anti_affinity;
 use super::placement::InitialState;
@@ -68,7 +69,12 @@ impl<'a> Placement<'a> {
                 index.nodes[usize::from(*pod) - index.first] = node_index;
             }
         }
-        initial.defective_nodes.take();
+        let has_defect =
+            |node: NodeId| node_defects::find(snapshot, initial.nodes[node].name()).is_some();
+        let was_intact = initial.defective_nodes.get().is_some_and(BTreeMap::is_empty);
+        if !was_intact || nodes.iter().any(has_defect) {
+            initial.defective_nodes.take();
+        }
         initial.generations.push(nodes);
         // A new identity invalidates the results that prepared pods have cached.
         initial.origin = Arc::default();

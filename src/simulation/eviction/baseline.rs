@@ -273,7 +273,7 @@ impl<'a> Baseline<'a> {
     /// Finds the pods that the scheduler marked Unschedulable although a node appears to fit them.
     fn find_unexplained_pending(&self) -> BTreeMap<(String, String), String> {
         let mut unexplained = BTreeMap::new();
-        for group in self.unscheduled_pods().groups() {
+        for group in self.unscheduled_pods().hopeful_groups(&self.placement) {
             let refused = group.iter().filter_map(|index| {
                 let pod = self.pod(*index);
                 let mut conditions = pod.status.conditions.iter();

@@ -65,21 +65,21 @@ impl UnscheduledPods {
         found
     }
 
-    pub(super) fn groups(&self) -> impl Iterator<Item = &[PodId]> {
-        self.groups_except(|_, _| false)
+    /// Returns the groups, without those for which the cluster is plainly too full.
+    pub(super) fn hopeful_groups(&self, placement: &Placement<'_>) -> Vec<&[PodId]> {
+        self.groups_except(|load, constraints| placement.is_too_full_for(load, constraints))
     }
 
     /// Returns the groups, without those whose requirements are known and rule them out.
-    fn groups_except<F: Fn(&Load<'_>, &NodeConstraints) -> bool>(
+    fn groups_except(
         &self,
-        is_ruled_out: F,
-    ) -> impl Iterator<Item = &[PodId]> + use<'_, F> {
+        is_ruled_out: impl Fn(&Load<'_>, &NodeConstraints) -> bool,
+    ) -> Vec<&[PodId]> {
         let all = self.requirements.iter();
         let ruled_out: Vec<bool> =
             all.map(|(load, constraints)| is_ruled_out(&load.get(), constraints)).collect();
-        let groups =
-            self.groups.iter().filter(move |(_, index)| index.is_none_or(|at| !ruled_out[at]));
-        groups.map(|(pods, _)| pods.as_slice())
+        let groups = self.groups.iter().filter(|(_, index)| index.is_none_or(|at| !ruled_out[at]));
+        groups.map(|(pods, _)| pods.as_slice()).collect()
     }
 }
 
@@ -125,8 +125,7 @@ pub(super) fn pending_rivals<'a>(model: &Model<'a>) -> Vec<PendingRival<'a>> {
         placement.remove(candidate.node, &meta.namespace, &meta.name);
     }
     let mut pending_rivals: Vec<PendingRival<'a>> = Vec::new();
-    let hopeful =
-        unscheduled.groups_except(|load, constraints| placement.is_too_full_for(load, constraints));
+    let hopeful = unscheduled.hopeful_groups(&placement).into_iter();
     for pending_rival in hopeful.filter_map(|group| PendingRival::new(model, &placement, group)) {
         match pending_rivals.iter_mut().find(|other| other.is_equivalent(&pending_rival)) {
             Some(other) => other.load.add(&pending_rival.load, 1),
@@ -156,8 +155,7 @@ pub(super) fn schedule_rivals_first<'a>(
     let is_too_large = |load: &Load<'_>, _: &NodeConstraints| {
         model.nodes.iter().all(|node| placement.lacks_room_for(*node, load))
     };
-    let groups: Vec<_> = model.baseline.unscheduled_pods().groups_except(is_too_large).collect();
-    for group in groups {
+    for group in model.baseline.unscheduled_pods().groups_except(is_too_large) {
         for pod in group.iter().map(|index| model.baseline.pod(*index)) {
             let prepared = PreparedPod::new(&IncomingPod::from_pod(pod));
             let fits = |node: &&NodeId| {

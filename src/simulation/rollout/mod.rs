@@ -367,18 +367,18 @@ impl<'a> Simulator<'a> {
     /// [`Self::predict`], but returns false if in doubt.
     pub(crate) fn is_trouble_free(&self, rollout: &Rollout) -> bool {
         let plans = self.plans(std::slice::from_ref(rollout));
+        let mut old = plans.iter().flat_map(|plan| &plan.old);
+        if rollout.workload.is_paused()
+            || rollout.workload.metadata().is_terminating()
+            || !old.all(|pod| health::is_serving(self.placement.snapshot(), pod))
+        {
+            return false;
+        }
         let model = GroupModel::new(self, &plans);
         let is_healthy = |it: &RolloutModel<'_>| {
-            it.refusal.is_none()
-                && it.full_quota.is_none()
-                && it.never_ready.is_none()
-                && it.plan.old.iter().all(|pod| health::is_serving(model.snapshot(), pod))
+            it.refusal.is_none() && it.full_quota.is_none() && it.never_ready.is_none()
         };
-        !rollout.workload.is_paused()
-            && !rollout.workload.metadata().is_terminating()
-            && model.rollouts.iter().all(is_healthy)
-            && !model.has_doubts()
-            && model.is_roomy()
+        model.rollouts.iter().all(is_healthy) && !model.has_doubts() && model.is_roomy()
     }
 
     /// Simulates rollouts once, and returns the result of each with the pods that it ends with,
