@@ -1,6 +1,7 @@
 //! Words the object that keeps a pod off every node, and its repair. Every command uses these words.
 
 use crate::kubernetes::scheduling::{Constraint, LostDevices, Unplaced};
+use crate::kubernetes::taints::{self, Temporary};
 
 use super::finding::Remedy;
 use super::phrasing::{abbreviated_sentence_list, describe_nodes};
@@ -43,14 +44,17 @@ pub(crate) fn remedy(unplaced: &Unplaced, name: &str) -> Remedy {
             describe_nodes(nodes)
         )),
         Unplaced::LostDevices(lost) => repair_of_devices(&lost.node),
-        Unplaced::Taints { nodes, is_permanent, .. } => Remedy {
-            spare_node: nodes.first().cloned(),
-            ..Remedy::new(if *is_permanent {
+        Unplaced::Taints { keys, nodes, is_permanent } => {
+            let is_removal = |key: &String| taints::classify(key) == Some(Temporary::Removal);
+            let step = if *is_permanent {
                 format!("let {name} tolerate that taint, or remove it from a node")
+            } else if keys.iter().all(is_removal) {
+                format!("add a node that can run {name}, in the place of {}", describe_nodes(nodes))
             } else {
-                "find out why its nodes still have that taint, which is temporary".to_owned()
-            })
-        },
+                format!("find out why that temporary taint stays on {}", describe_nodes(nodes))
+            };
+            Remedy { spare_node: nodes.first().cloned(), ..Remedy::new(step) }
+        }
     }
 }
 
@@ -96,6 +100,22 @@ pub(crate) fn step(constraint: Option<&Constraint>, name: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_node_that_is_being_removed_needs_a_successor() {
+        let step = |key: &str| {
+            let (keys, nodes) = (vec![key.to_owned()], vec!["n2".to_owned()]);
+            remedy(&Unplaced::Taints { keys, nodes, is_permanent: false }, "web").text
+        };
+        assert_eq!(
+            step("karpenter.sh/disrupted"),
+            "add a node that can run web, in the place of n2"
+        );
+        assert_eq!(
+            step("karpenter.sh/unregistered"),
+            "find out why that temporary taint stays on n2"
+        );
+    }
 
     #[test]
     fn only_a_repair_on_a_node_names_a_spare_node() {
