@@ -333,7 +333,8 @@ fn run_state(file: &Path, components: &Path) -> Problems {
     let predicted = (!observe_only()).then(|| preflight::run(&cluster, drain, &captured));
     // Random states also run with `--dry-run=server`, and that result is compared too.
     let server_dry_run = std::env::var_os(RESULT_ENV_VAR)
-        .map(|_| preflight::run_with_server_dry_run(&cluster, drain));
+        .map(|_| preflight::run_with_server_dry_run(&cluster, drain))
+        .or_else(|| preflight::run_with_tried_evictions(&cluster, drain, &captured));
     let viewer = (!observe_only()).then(|| viewer::run_preflight(&cluster, drain));
     let view_problems = (!observe_only()).then(|| views::run(&cluster, &captured, &state.expect));
     let watch = (!observe_only()).then(|| views::Watch::begin(&cluster));
@@ -370,7 +371,7 @@ fn run_state(file: &Path, components: &Path) -> Problems {
     if let Some(server_dry_run) = server_dry_run.filter(|_| !observe_only()) {
         let wrong = server_dry_run
             .map_or_else(|problem| vec![problem], |document| compare::compare(&document, &reality));
-        problems.extend(wrong.into_iter().map(|problem| format!("--dry-run=server: {problem}")));
+        problems.extend(wrong.into_iter().map(|problem| format!("with dry runs: {problem}")));
     }
     if state.expect.way_out
         && problems.is_empty()

@@ -18,6 +18,11 @@ const MAX_ATTEMPTS: usize = 3;
 
 /// Returns the live document after checking that captured files and a snapshot give the same one.
 pub fn run(cluster: &Cluster, drain: &Drain, captured: &Path) -> Result<Value, String> {
+    let mut flags = drain.flags.clone();
+    if has_eviction_rule(captured) {
+        flags.push("--dry-run=none".to_owned());
+    }
+    let drain = &Drain { nodes: drain.nodes.clone(), flags };
     let mut tries = 1;
     loop {
         match compare_with_capture(cluster, drain, captured) {
@@ -26,6 +31,20 @@ pub fn run(cluster: &Cluster, drain: &Drain, captured: &Path) -> Result<Value, S
         };
         tries += 1;
     }
+}
+
+/// By default, a live run tries the evictions that a webhook sees, and so knows more than any file.
+fn has_eviction_rule(captured: &Path) -> bool {
+    std::fs::read_to_string(captured).expect("the capture").contains("pods/eviction")
+}
+
+/// Returns the default live document, if [`run`] has turned its dry runs off.
+pub fn run_with_tried_evictions(
+    cluster: &Cluster,
+    drain: &Drain,
+    captured: &Path,
+) -> Option<Result<Value, String>> {
+    has_eviction_rule(captured).then(|| run_to_document(&mut preflight_command(cluster, drain)))
 }
 
 fn compare_with_capture(
