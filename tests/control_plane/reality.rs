@@ -251,8 +251,13 @@ fn drained_leader(
     let identity = str_at(leases.iter().find(same)?, "/spec/holderIdentity");
     let is_drained =
         |pod: &&Value| drain.nodes.iter().any(|node| node == str_at(pod, "/spec/nodeName"));
-    let holder =
-        pods.iter().filter(is_drained).find(|pod| holds_lease(pod, identity, workload, sets))?;
+    let named =
+        pods.iter().filter(is_drained).filter(|pod| holds_lease(pod, identity, workload, sets));
+    // Two pods on one node share its name. The one that crashes on their port holds no Lease.
+    let holder = named.min_by_key(|pod| {
+        let statuses = pod["status"]["containerStatuses"].as_array().into_iter().flatten();
+        statuses.filter_map(|status| status["restartCount"].as_u64()).sum::<u64>()
+    })?;
     let lease = format!("{}/{}", namespace(stated), str_at(stated, "/metadata/name"));
     Some((lease, str_at(holder, "/metadata/name").to_owned()))
 }
