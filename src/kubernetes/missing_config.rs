@@ -54,11 +54,19 @@ impl<'a> MissingConfig<'a> {
 
     /// Returns something that a workload needs, and that a pod of any workload reports as missing.
     pub(crate) fn needed_by(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<Self> {
+        // Most clusters have no report, which is quicker to see than the template.
+        Self::all(snapshot).next()?;
+        Self::in_template(snapshot, &key.namespace, workloads::pod_template(snapshot, key)?)
+    }
+
+    /// Like [`Self::needed_by`], for any template.
+    pub(crate) fn in_template(
+        snapshot: &'a Snapshot,
+        namespace: &str,
+        template: &PodTemplate,
+    ) -> Option<Self> {
         let mut reports = Self::all(snapshot).map(|(_, missing)| missing);
-        reports.find(|missing| {
-            missing.namespace == key.namespace
-                && workloads::pod_template(snapshot, key).is_some_and(|new| missing.stops(new))
-        })
+        reports.find(|missing| missing.namespace == namespace && missing.stops(template))
     }
 
     fn stops(&self, template: &PodTemplate) -> bool {

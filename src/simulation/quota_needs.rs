@@ -240,6 +240,50 @@ mod tests {
         assert_eq!(needed, [("cpu".to_owned(), "2".parse().unwrap())]);
     }
 
+    /// Returns a cluster in which `small` lacks two pods of 1 CPU, and a pod of `large` takes 3.
+    fn with_quota(hard: u8) -> Snapshot {
+        let spec = |cpu: u8| {
+            format!("{{containers: [{{name: c, resources: {{requests: {{cpu: '{cpu}'}}}}}}]}}")
+        };
+        let workload = |kind: &str, name: &str, replicas: u8, cpu: u8| {
+            format!(
+                "{{apiVersion: apps/v1, kind: {kind}, metadata: {{name: {name}, namespace: n}}, \
+                 spec: {{replicas: {replicas}, template: {{spec: {}}}}}}}\n---\n",
+                spec(cpu)
+            )
+        };
+        let quota = format!(
+            "{{apiVersion: v1, kind: ResourceQuota, metadata: {{name: q, namespace: n}}, \
+             spec: {{hard: {{cpu: '{hard}'}}}}, status: {{used: {{cpu: '3'}}}}}}"
+        );
+        snapshot(
+            &(workload("StatefulSet", "small", 2, 1)
+                + &workload("Deployment", "large", 0, 3)
+                + &quota),
+        )
+    }
+
+    #[test]
+    fn missing_pods_are_rejected_only_while_not_even_one_fits() {
+        let counts = |hard| {
+            let rejected = rejected_pods(&with_quota(hard), "n").into_iter();
+            rejected.map(|pods| (pods.key.name, pods.count)).collect::<Vec<_>>()
+        };
+        assert_eq!(counts(3), [("small".to_owned(), 2)]);
+        assert!(counts(4).is_empty());
+    }
+
+    #[test]
+    fn a_full_quota_needs_room_for_the_missing_pods_and_the_workload() {
+        let step = |hard, kind, name| {
+            let key = WorkloadKey::new(kind, "n", name);
+            with_missing_pods(&with_quota(hard), &key).map(|need| need.describe_step())
+        };
+        assert_eq!(step(3, "StatefulSet", "small").unwrap(), "raise quota q to cpu=5");
+        assert_eq!(step(3, "Deployment", "large").unwrap(), "raise quota q to cpu=8");
+        assert_eq!(step(5, "Deployment", "large"), None);
+    }
+
     #[test]
     fn a_quota_needs_the_missing_pods_and_the_largest_surge_pod() {
         assert_eq!(need("8", false), Some(("raise quota q to cpu=9".to_owned(), true)));

@@ -10,6 +10,7 @@ use crate::cluster::objects::{OwnerReference, Pod, WorkloadKind};
 use crate::cluster::snapshot::AssumptionBasis;
 use crate::cluster::snapshot::{Assumption, Snapshot};
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_list, singular_or_plural};
+use crate::kubernetes::missing_config::MissingConfig;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{WorkloadKey, find_autoscaler};
 use crate::simulation::rollout::{PodDeletion, Rollout, Workload};
@@ -48,6 +49,8 @@ struct Staging<'a> {
     edited: BTreeMap<WorkloadKey, bool>,
     /// The workloads whose manifest replaced their template.
     replaced: BTreeSet<WorkloadKey>,
+    /// The workloads in which a command may have overwritten a reference to a Secret or a ConfigMap.
+    rewired: BTreeSet<WorkloadKey>,
     rejected: Vec<(WorkloadKey, Rejection)>,
     /// The workloads whose pods are deleted, whatever their strategy.
     recreated: BTreeMap<WorkloadKey, PodDeletion>,
@@ -68,6 +71,7 @@ impl<'a> Staging<'a> {
             snapshot,
             edited,
             replaced,
+            rewired: BTreeSet::new(),
             rejected,
             recreated,
             withheld,
@@ -157,7 +161,12 @@ impl<'a> Staging<'a> {
         self.account
             .compared
             .extend(admitted.iter().filter_map(|edit| comparison::compare_edit(&before, edit)));
-        admitted.iter_mut().for_each(ObjectEdit::update_digest);
+        for edit in &mut admitted {
+            edit.update_digest();
+            if edit.update_needs() {
+                self.rewired.insert(edit.workload_key());
+            }
+        }
         self.store(&admitted)?;
         self.account.add_deletions(&Manifests::default(), &deleted, (&before, &self.snapshot));
         Ok(())
@@ -233,7 +242,9 @@ impl<'a> Staging<'a> {
             let missing = self.account.missing.iter().find(|(key, _)| *key == rollout.key());
             rollout.missing = missing.map(|(_, why)| why.clone());
             let doubt = self.account.may_miss.iter().find(|(key, _)| *key == rollout.key());
-            rollout.may_miss = doubt.map(|(_, why)| why.clone());
+            rollout.may_miss = doubt
+                .map(|(_, why)| why.clone())
+                .or_else(|| self.doubt_about_old_reference(rollout));
             rollout.changes_config = self.account.changes_config_of(self.original, &rollout.key());
         }
 
@@ -255,6 +266,17 @@ impl<'a> Staging<'a> {
             rejected: self.rejected,
             not_created,
         })
+    }
+
+    /// Returns why a new pod may not start, if a command may have kept a reference to something missing.
+    fn doubt_about_old_reference(&self, rollout: &Rollout) -> Option<String> {
+        let (key, previous) = (rollout.key(), rollout.previous.as_ref()?);
+        if !self.rewired.contains(&key) {
+            return None;
+        }
+        let missing =
+            MissingConfig::in_template(&self.snapshot, &key.namespace, previous.template())?;
+        Some(format!("it may still need {missing}, which is missing"))
     }
 
     /// Checks the webhooks of a manifest's update, which `kubectl scale` does not call.

@@ -73,17 +73,24 @@ impl ObjectEdit {
             meta.remove("annotations");
         }
         if rest.sets_unread_template_field()
-            && let Some(template) =
-                self.object.as_mut().and_then(|object| object.pointer_mut("/spec/template"))
+            && let Some(Value::String(digest)) = self
+                .object
+                .as_mut()
+                .and_then(|object| object.pointer_mut("/spec/template/metadata/digest"))
         {
-            if let Some(Value::String(digest)) = template.pointer_mut("/metadata/digest") {
-                digest.push('+');
-            }
-            // A snapshot does not show which of the old references the command overwrites.
-            if sets_config_reference(template) {
-                template["metadata"]["needs"] = required_config(template).into();
-            }
+            digest.push('+');
         }
+    }
+
+    /// Records the Secrets and ConfigMaps that a kubectl command makes a template need. Returns
+    /// whether it may also have overwritten older references, which a snapshot does not show.
+    pub(crate) fn update_needs(&mut self) -> bool {
+        let template = self.object.as_mut().and_then(|object| object.pointer_mut("/spec/template"));
+        let Some(template) = template.filter(|template| sets_config_reference(template)) else {
+            return false;
+        };
+        template["metadata"]["needs"] = required_config(template).into();
+        true
     }
 }
 
@@ -189,6 +196,17 @@ mod tests {
         };
         edit.update_digest();
         edit.object != object
+    }
+
+    #[test]
+    fn only_a_variable_or_a_mounted_config_can_overwrite_a_reference() {
+        let with = |container: Value, volumes: Value| {
+            sets_config_reference(&json!({"spec": {"containers": [container], "volumes": volumes}}))
+        };
+        let secret = json!([{"name": "v", "secret": {"secretName": "db"}}]);
+        assert!(with(json!({"name": "c", "env": [{"name": "A"}]}), json!([])));
+        assert!(with(json!({"name": "c"}), secret));
+        assert!(!with(json!({"name": "c", "image": "a:2", "workingDir": "/"}), json!([])));
     }
 
     #[test]

@@ -23,9 +23,11 @@ cases:
     {ask: [n4], verdict: safe, outcome: finishes, exit: 0, absent: [replica-never-ready]}
   a new image needs it, too:
     {ask: [rollout-preflight, --with, kubectl set image deployment/pay main=pay:2 -n shop], verdict: unsafe, exit: 1, findings: [rollout-stalls], shows: *step}
-  a change that overwrites the variable starts:
-    {ask: [rollout-preflight, --with, kubectl set env deployment/pay A=1 -n shop], verdict: safe, exit: 0, absent: [rollout-stalls]}
-  so does one that brings the key:
+  a new variable may leave the old one in place:
+    {ask: [rollout-preflight, --with, kubectl set env deployment/pay B=1 -n shop], verdict: at-risk, exit: 1, findings: [rollout-stalls], shows: [may still need key password of Secret db]}
+  it does no harm where nothing is missing:
+    {ask: [rollout-preflight, --with, kubectl set env deployment/web B=1 -n shop], verdict: safe, exit: 0, absent: [rollout-stalls]}
+  a change that brings the key starts:
     ask: [rollout-preflight, --with, kubectl apply -f tests/clusters/with/secret-with-a-password.yaml, --with, kubectl set image deployment/pay main=pay:2 -n shop]
     verdict: safe
     exit: 0
