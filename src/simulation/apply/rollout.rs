@@ -54,8 +54,10 @@ pub(crate) fn same_template(one: &PodTemplate, other: &PodTemplate) -> bool {
 
 fn stored(template: &PodTemplate) -> Option<serde_json::Value> {
     let mut json = normalize_spec(&from_json(template).ok()?);
-    let ignored = serde_json::json!({"metadata": {"digest": null, "restartedAt": null, "security": null, "reloader": null, "labels": {TEMPLATE_HASH: null}}});
-    json_patch::merge(&mut json, &ignored);
+    // The other metadata is derived, and a ReplicaSet's template lacks it.
+    let mut labels = json["metadata"]["labels"].as_object().cloned().unwrap_or_default();
+    labels.remove(TEMPLATE_HASH);
+    json["metadata"] = labels.into();
     Some(json)
 }
 
