@@ -72,7 +72,19 @@ pub(crate) fn find<'a>(snapshot: &'a Snapshot, node: &str) -> Option<NodeDefect<
     });
     let has_started_since =
         |pod: &Pod| pod.is_ready() && !pod.spec.host_network && pod.status.start_time.get() > since;
-    (keys.len() > 1 && !pods().any(has_started_since)).then_some(NodeDefect::NoSandboxes)
+    let is_of_node = keys.len() > 1 && !share_config(snapshot, &keys);
+    (is_of_node && !pods().any(has_started_since)).then_some(NodeDefect::NoSandboxes)
+}
+
+/// Returns whether all these workloads need one Secret or ConfigMap, whose volume may be the cause.
+fn share_config(snapshot: &Snapshot, keys: &BTreeSet<WorkloadKey>) -> bool {
+    let needs = |key: &WorkloadKey| {
+        workloads::pod_template(snapshot, key).map_or(&[][..], |own| own.metadata.needs.as_slice())
+    };
+    let Some(first) = keys.first() else { return false };
+    needs(first).iter().any(|need| {
+        keys.iter().all(|key| key.namespace == first.namespace && needs(key).contains(need))
+    })
 }
 
 fn works_somewhere(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
