@@ -161,7 +161,7 @@ pub struct Remedy {
     /// An alternative that avoids the problem but has no command, such as adding a node.
     #[serde(skip)]
     pub alternative: Option<String>,
-    /// The object whose repair is the remedy: a webhook's Service, a full quota or a missing Secret.
+    /// The object whose repair is the remedy, such as a webhook's Service or a full quota.
     #[serde(skip)]
     pub broken_object: Option<Box<ObjectRef>>,
     /// The other node that would take the pod after this step, or after its alternative.

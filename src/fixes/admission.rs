@@ -5,6 +5,7 @@ use crate::kubernetes::new_pod::Cause;
 use crate::kubernetes::workloads::{self, WorkloadKey, find_autoscaler};
 use crate::simulation::apply::{admission, pods};
 use crate::simulation::eviction::baseline::Baseline;
+use crate::simulation::health::WorkloadPods;
 
 use super::{Blocker, FixContext, owner, scale};
 
@@ -40,6 +41,14 @@ pub(crate) fn pods_added_by_scale_up(
         && snapshot.replica_sets.find(&key.namespace, &set.controller).is_none()
     {
         return Err("its ReplicaSet was not read".to_owned());
+    }
+    // A plan waits for the new pod, and would then leave its cordon and its scale-up behind.
+    let pods = WorkloadPods::find(snapshot, key);
+    if let Some(why) = pods.doubt_from_peers(&baseline.placement, &pods.pods, |_| false) {
+        return Err(format!("another pod may not become Ready, as {why}"));
+    }
+    if let Some(fault) = crate::kubernetes::new_pod::outside_fault(snapshot, key) {
+        return Err(format!("another pod may not become Ready, as {}", fault.reason));
     }
     let model = baseline.pod(set.pods.iter().find(|pod| pod.ready).unwrap_or(&set.pods[0]).index);
     let count = usize::try_from(more).unwrap_or(0);

@@ -189,6 +189,17 @@ pub(crate) fn raise_full_quota(
     Some(Remedy { broken_object: Some(Box::new(quota)), ..remedy })
 }
 
+/// Repairs a workload whose pods a quota rejects, because they state no amount that it counts.
+pub(crate) fn state_resources(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Remedy> {
+    let quota = quota_needs::wanting_amounts(snapshot, key)?;
+    let (namespace, name) = (quota.namespace(), quota.name());
+    let step = format!(
+        "set the requests and limits that quota {name} counts in each container, or give namespace {namespace} a LimitRange with defaults for them"
+    );
+    let broken_object = Some(Box::new(ObjectRef::new("ResourceQuota", namespace, name)));
+    Some(Remedy { broken_object, ..Remedy::repair(step) })
+}
+
 /// Repairs what keeps new pods from becoming Ready.
 pub(crate) fn of_never_ready(why: &NeverReady) -> Remedy {
     let missing = why.missing.as_ref();

@@ -286,27 +286,6 @@ pub(crate) fn overdue_finalizer<'a>(snapshot: &Snapshot, pod: &'a Pod) -> Option
     (clock::has_passed(snapshot, None, end) != Some(false)).then_some(finalizer.as_str())
 }
 
-/// Returns the registry of a container's image and its error, if the pull fails on the way there.
-pub(crate) fn failing_registry<'a>(
-    pod: &'a Pod,
-    container: &str,
-) -> Option<(&'a str, &'static str)> {
-    const NETWORK_ERRORS: [&str; 5] = [
-        "connection refused",
-        "i/o timeout",
-        "no route to host",
-        "TLS handshake timeout",
-        "503 Service Unavailable",
-    ];
-
-    // The kubelet has one reason for all failed pulls, so only the text tells.
-    let message = waiting_state(pod, container)?.message.unshortened();
-    let error = NETWORK_ERRORS.into_iter().find(|error| message.contains(error))?;
-    let image = pod.spec.all_containers().find(|spec| spec.name == container)?.image.as_str();
-    let host = image.split_once('/').map(|(host, _)| host).filter(|host| host.contains(['.', ':']));
-    Some((host.unwrap_or("docker.io"), error))
-}
-
 /// Returns the container of a serving pod that is Ready only between two crashes.
 pub(crate) fn restarting_container<'a>(
     snapshot: &Snapshot,
@@ -726,22 +705,6 @@ mod tests {
             cluster.observed_at = format!("2026-01-01T00:{minute:02}:00Z").parse().ok();
             let expected = is_stuck.then_some(PodFault::Unschedulable);
             assert_eq!(fault_in(&cluster), expected, "{spec} {status} {minute}");
-        }
-    }
-
-    #[test]
-    fn only_a_network_error_blames_the_registry() {
-        for (image, message, expected) in [
-            ("registry.example.com/a/b:1", "i/o timeout", Some("registry.example.com")),
-            ("localhost:5000/b", "connection refused", Some("localhost:5000")),
-            ("library/redis", "no route to host", Some("docker.io")),
-            ("registry.example.com/a/b:1", "not found", None),
-        ] {
-            let status =
-                format!("state: {{waiting: {{reason: ErrImagePull, message: '{message}'}}}}");
-            let cluster = unready_for(1, &format!("image: '{image}'"), &status);
-            let found = failing_registry(cluster.pods.find("n", "p").unwrap(), "c");
-            assert_eq!(found, expected.map(|host| (host, message)), "{image}");
         }
     }
 

@@ -74,6 +74,11 @@ impl<'a> MissingConfig<'a> {
         template.metadata.needs.contains(&path.join("/"))
     }
 
+    pub(crate) fn may_keep_older_revision_from_starting(&self) -> NeverReady {
+        let reason = format!("its older revision may also need {self}, which is missing");
+        NeverReady { reason, ..self.keeps_from_starting() }
+    }
+
     pub(crate) fn keeps_from_starting(&self) -> NeverReady {
         let Self { kind, namespace, name, key } = *self;
         let repair = match key {

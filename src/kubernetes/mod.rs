@@ -50,6 +50,7 @@ pub(crate) mod preemption;
 pub(crate) mod probes;
 pub mod quantity;
 pub(crate) mod readiness;
+pub(crate) mod registries;
 pub(crate) mod routes;
 pub(crate) mod runnability;
 pub mod scheduling;

@@ -26,7 +26,7 @@ pub struct NeverReady {
     /// The repair, of something in `namespace`.
     pub step: String,
     pub namespace: String,
-    /// The kind and the name of the object in `namespace` that the step creates or completes.
+    /// The kind and the name of the object in `namespace` that the step repairs.
     pub missing: Option<(&'static str, String)>,
 }
 

@@ -185,7 +185,7 @@ impl Faults {
         }
     }
 
-    /// Returns the fault of the node, Service, quota or Secret whose repair is the remedy of a problem.
+    /// Returns the fault of the node, or of the other object, whose repair is the remedy of a problem.
     fn root_of(&self, problem: &Problem) -> Option<&Finding> {
         let remedy = &problem.finding.remedy;
         self.0.iter().filter(|fault| fault.affects_verdict()).find(|fault| {
@@ -193,9 +193,11 @@ impl Faults {
                 Some(Origin { fault: Fault::NodeCondition, object, .. }) => {
                     remedy.spare_node.as_ref() == Some(&object.name)
                 }
-                Some(Origin { fault: Fault::NoBackend | Fault::NotCreated, object, .. }) => {
-                    remedy.broken_object.as_deref() == Some(object)
-                }
+                Some(Origin {
+                    fault: Fault::NoBackend | Fault::NotCreated | Fault::Image,
+                    object,
+                    ..
+                }) => remedy.broken_object.as_deref() == Some(object),
                 Some(Origin { fault: Fault::Config, .. }) => {
                     remedy.broken_object.is_some()
                         && remedy.broken_object == fault.remedy.broken_object

@@ -119,6 +119,14 @@ pub(crate) fn with_missing_pods(snapshot: &Snapshot, key: &WorkloadKey) -> Optio
     of_quota(snapshot, &demands, &full.name)
 }
 
+/// Returns a quota that counts a resource for which the workload's containers state no amount.
+pub(crate) fn wanting_amounts<'a>(snapshot: &'a Snapshot, key: &WorkloadKey) -> Option<Quota<'a>> {
+    let (quotas, _) = charge_of(snapshot, key)?;
+    let template = workloads::pod_template(snapshot, key)?;
+    let spec = pod_admission::apply_mutations(snapshot, &key.namespace, &template.spec);
+    quotas.into_iter().find(|quota| quota.missing_resources(&spec).is_some())
+}
+
 pub(crate) fn rejected_pods(snapshot: &Snapshot, namespace: &str) -> Vec<RejectedPods> {
     let mut rejected = Vec::new();
     for Demand { key, replicas, .. } in unmet_demands(snapshot, namespace) {

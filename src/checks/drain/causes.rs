@@ -10,6 +10,7 @@ use crate::document::finding::{Advice, Certainty, Remedy, Severity};
 use crate::document::script::Script;
 use crate::document::statement::Statement;
 use crate::fixes::recommended;
+use crate::kubernetes::new_pod;
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::eviction::ids::CandidateId;
 use crate::simulation::eviction::ids::WorkloadId;
@@ -371,7 +372,13 @@ fn untried_template_issue(
     });
     let frequency = unless_never(untried)?;
     if let Some(why) = trace.model.controllers_of(index).find_map(|own| own.doubt.as_ref()) {
-        return Some(stuck_peer_issue(context, key, frequency, why));
+        let mut issue = stuck_peer_issue(context, key, frequency, why);
+        if let Some(fault) = new_pod::outside_fault(context.snapshot, key) {
+            // The workload would lack that pod until somebody acts.
+            issue.min_severity = Severity::AtRisk;
+            issue.remedy = crate::fixes::repair::of_never_ready(&fault).into();
+        }
+        return Some(issue);
     }
     let why = match context.snapshot.is_inferred(Kind::StatefulSet, &key.namespace, &key.name) {
         true => "its newer revision has no Ready pod",

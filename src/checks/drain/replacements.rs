@@ -203,6 +203,11 @@ pub(super) fn not_created_issue(
             (None, Some((name, command))) => {
                 Remedy::repair(format!("raise quota {name}")).with_command(command)
             }
+            (None, None)
+                if let Some(step) = repair::state_resources(context.snapshot, &entry.key) =>
+            {
+                step
+            }
             (None, None) if reasons == [ORDINAL_WAIT_REASON] => Remedy::new(format!(
                 "get all pods of {} Ready before you drain, then check again",
                 entry.key.name

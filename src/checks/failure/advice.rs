@@ -9,7 +9,7 @@ use crate::document::risk;
 use crate::fixes::node_label;
 use crate::fixes::{FixContext, lasting, recommended, repair, spread, unplaced};
 use crate::gpustack::models::{self, MODEL_KIND};
-use crate::kubernetes::missing_config::MissingConfig;
+use crate::kubernetes::new_pod;
 use crate::kubernetes::node_lifecycle::lost_zone;
 use crate::kubernetes::scheduling::{IncomingPod, UnplacedPod};
 use crate::kubernetes::workloads::WorkloadKey;
@@ -128,10 +128,10 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
         }
         Cause::Unschedulable => format!("add a node like the failed one, in its zone, for {name}"),
         Cause::NotRunning
-            if let Some(missing) =
-                MissingConfig::needed_by(context.snapshot, &super::severity::key_of(row)) =>
+            if let Some(fault) =
+                new_pod::outside_fault(context.snapshot, &super::severity::key_of(row)) =>
         {
-            return repair::of_never_ready(&missing.keeps_from_starting());
+            return repair::of_never_ready(&fault);
         }
         Cause::NotRunning => format!("remove what keeps a new pod of {name} from running"),
         Cause::Quota
@@ -150,6 +150,12 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
         Cause::WebhookDeadlock => {
             "let these webhooks skip their own and each other's namespaces, which weakens them"
                 .to_owned()
+        }
+        Cause::Rejected
+            if let Some(step) =
+                repair::state_resources(context.snapshot, &super::severity::key_of(row)) =>
+        {
+            return step;
         }
         Cause::Rejected => format!("fix what rejects new pods of {name}"),
         Cause::JobFails => "raise its backoffLimit".to_owned(),

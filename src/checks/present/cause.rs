@@ -15,6 +15,7 @@ use crate::kubernetes::crash_loops;
 use crate::kubernetes::health::{self, Activity, PodFault, StartStep};
 use crate::kubernetes::missing_config::MissingConfig;
 use crate::kubernetes::node_defects::{self, NodeDefect};
+use crate::kubernetes::registries::FailedPull;
 use crate::kubernetes::workloads::{self, WorkloadKey};
 use crate::simulation::health::WorkloadPods;
 
@@ -236,9 +237,9 @@ impl RootCause {
                 )
             }
             PodFault::Image { container }
-                if let Some((registry, error)) = health::failing_registry(pod, container) =>
+                if let Some(pull) = FailedPull::of(facts.snapshot, pod, container) =>
             {
-                let step = format!("repair {registry}, or the way from the nodes to it");
+                let (step, FailedPull { registry, error }) = (pull.step(), pull);
                 let predicate = format!("cannot pull from {registry} ({error})");
                 let remedy = describe_pod(facts, step, pod);
                 let cause = Self::in_workload(state, Fault::Image, predicate, remedy);

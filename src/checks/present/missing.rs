@@ -4,10 +4,11 @@ use crate::checks::object_ref;
 use crate::cluster::objects::{DeploymentCondition, Node, Pod};
 use crate::document::finding::Remedy;
 use crate::document::origin::Fault;
+use crate::fixes::repair;
 use crate::kubernetes::health;
 use crate::kubernetes::new_pod::{self, NewPod};
 use crate::kubernetes::pod_admission::quota::QuotaUsage;
-use crate::kubernetes::pod_admission::{self, pod_security};
+use crate::kubernetes::pod_admission::{self, last_attempt, pod_security};
 use crate::kubernetes::scheduling::IncomingPod;
 use crate::kubernetes::workloads;
 use crate::text::quoted::Quoted;
@@ -37,6 +38,13 @@ fn reason_in(message: &str) -> String {
 /// controllers write only Events, so admission is evaluated for them.
 pub(super) fn not_created(state: &WorkloadState<'_, '_>, error: Option<&Quoted>) -> RootCause {
     let (pods, obstacle) = (name_missing_pods(state), admission_obstacle(state));
+    if obstacle.is_none() && error.is_some_and(|error| can_be_checked(state, error)) {
+        // The longest delay is that of `DefaultTypedControllerRateLimiter` in client-go.
+        let step = "wait until its ReplicaSet tries again, which can take 17 min";
+        let predicate = format!("has not created {pods} yet, although its quota admits them now");
+        let remedy = describe_workload(state, step);
+        return RootCause::in_workload(state, Fault::NotCreated, predicate, remedy);
+    }
     let why = error
         .map(|error| reason_in(error.unshortened()))
         .or(obstacle.as_ref().map(|obstacle| obstacle.why.clone()));
@@ -56,6 +64,14 @@ pub(super) fn not_created(state: &WorkloadState<'_, '_>, error: Option<&Quoted>)
             (format!("has not created {pods}"), format!("fix what the events of {name} report"))
         }
     };
+    if let Some(Remedy { text, broken_object: Some(quota), .. }) =
+        repair::state_resources(state.snapshot, &state.key)
+    {
+        let words = ["describe", "resourcequota", &quota.name, "-n", &state.key.namespace];
+        let remedy = inspect(state.facts, text, &words);
+        let cause = RootCause::in_workload(state, Fault::NotCreated, predicate, remedy);
+        return RootCause { object: *quota, ..cause };
+    }
     let remedy = match (obstacle, error) {
         (Some(Obstacle { quota: Some(quota), step, .. }), _) => {
             return full_quota(state, &quota, predicate, step);
@@ -69,6 +85,12 @@ pub(super) fn not_created(state: &WorkloadState<'_, '_>, error: Option<&Quoted>)
         (None, _) => describe_workload(state, step),
     };
     RootCause::in_workload(state, Fault::NotCreated, predicate, remedy)
+}
+
+/// Returns whether an error came from a quota that was read, and so can be checked again.
+fn can_be_checked(state: &WorkloadState<'_, '_>, error: &Quoted) -> bool {
+    last_attempt::is_from_quota(error)
+        && !state.snapshot.quotas.loaded_in_namespace(&state.key.namespace).is_empty()
 }
 
 /// Returns the cause of a workload whose missing pods a quota rejects, however new they are.

@@ -4,13 +4,14 @@
 //! page on StatefulSets). `OnDelete` and a paused Deployment replace no pod at all.
 
 use crate::catalog::data_directories::{self, EmptyDirSummary};
-use crate::cluster::objects::{Pod, PodSpec, REVISION_ANNOTATION};
+use crate::cluster::objects::{Pod, PodSpec};
 use crate::document::finding::{Advice, Remedy};
 use crate::document::origin::Fault;
 use crate::fixes::owner::Owner;
 use crate::fixes::{Cost, Fix, repair};
 use crate::kubernetes::health::{self, PodFault};
 use crate::kubernetes::scheduling::{self, IncomingPod};
+use crate::kubernetes::workloads::replica_set;
 use crate::kubernetes::workloads::stateful_set;
 use crate::simulation::rollout::{Workload, revision};
 
@@ -69,13 +70,12 @@ fn pod_of_working_revision<'a>(
         .max_by_key(|own| revision_of(state, own))
 }
 
-/// Older snapshots lack the number.
 fn revision_of(state: &WorkloadState<'_, '_>, pod: &Pod) -> Option<u64> {
     let set = state
         .snapshot
         .replica_sets
         .find(&pod.metadata.namespace, &pod.metadata.controller()?.name)?;
-    set.metadata.annotations.get_str(REVISION_ANNOTATION)?.parse().ok()
+    replica_set::revision(&set.metadata)
 }
 
 /// A plain `rollout undo` would not do, because the previous revision need not be the Ready one.

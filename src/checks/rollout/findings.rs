@@ -17,7 +17,7 @@ use crate::fixes::strategy::{self, Patch};
 use crate::fixes::{Blocker, Cost, Fix, FixContext, lasting, recommended, repair};
 use crate::gpustack::values::Field;
 use crate::gpustack::{install, values};
-use crate::kubernetes::missing_config::MissingConfig;
+use crate::kubernetes::new_pod;
 use crate::kubernetes::scheduling::{BrokenSpread, Constraint};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::kubernetes::{admission, health, node_defects};
@@ -623,9 +623,9 @@ pub(crate) fn advice_for_cause(
             repair::return_of_nodes(snapshot, &nodes, kubectl).map(Advice::from)
         }
         Stall::NotRunning(_) => {
-            let missing = MissingConfig::needed_by(snapshot, &key)?;
-            Some(repair::of_never_ready(&missing.keeps_from_starting()).into())
+            Some(repair::of_never_ready(&new_pod::outside_fault(snapshot, &key)?).into())
         }
+        Stall::Refused(_) => repair::state_resources(snapshot, &key).map(Advice::from),
         Stall::Quota { .. }
             if let Some(raise) = repair::raise_full_quota(snapshot, &key, kubectl) =>
         {

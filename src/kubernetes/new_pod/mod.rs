@@ -15,8 +15,8 @@ use crate::cluster::snapshot::{NotRead, Snapshot};
 use super::missing_config::MissingConfig;
 use super::readiness::{self, NeverReady};
 use super::scheduling::{IncomingPod, Placement};
-use super::workloads::{self, WorkloadKey};
-use super::{probes, runnability};
+use super::workloads::{self, WorkloadKey, replica_set};
+use super::{probes, registries, runnability};
 
 pub(crate) use self::admission::{Admission, admit, has_server_rules, stages_to_try};
 pub(crate) use self::requests::Stage;
@@ -90,28 +90,50 @@ pub(crate) struct Prospects<'a> {
     /// A CSI driver of the pod, and the unread list that shows which nodes lack it.
     pub unread_driver: Option<(&'a str, NotRead)>,
     pub never_ready: Option<NeverReady>,
+    /// A fault outside the workload that may keep it from starting.
+    pub doubt: Option<NeverReady>,
 }
 
 pub(crate) fn assess<'a, 's: 'a>(placement: &Placement<'s>, new: &NewPod<'a, '_>) -> Prospects<'a> {
     let snapshot = placement.snapshot();
+    let missing = MissingConfig::needed_by(snapshot, new.workload);
+    // A snapshot has the references of only the newest template.
+    let is_older = new.cause == Cause::Replacement
+        && missing.is_some()
+        && new.peers.first().is_some_and(|old| replica_set::is_superseded(snapshot, old));
+    let (certain, possible) = if is_older { (None, missing) } else { (missing, None) };
     Prospects {
         admission: admit(snapshot, new),
         obstacles: runnability::obstacles(placement, new),
         unread_driver: runnability::unread_inline_driver(snapshot, new.pod.spec),
-        never_ready: never_ready(snapshot, new),
+        never_ready: never_ready(snapshot, new, certain),
+        doubt: (possible.map(|missing| missing.may_keep_older_revision_from_starting()))
+            .or_else(|| registries::doubt(snapshot, new.pod.namespace, new.pod.spec)),
     }
 }
 
-fn never_ready(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> Option<NeverReady> {
-    let siblings = if new.is_like_peers() { new.peers } else { &[] };
-    readiness::gate_controller_down(snapshot, new.pod.spec)
-        .or_else(|| missing_config(snapshot, new))
-        .or_else(|| readiness::container_config_error(siblings.iter().copied()))
-        .or_else(|| template_fault(new))
+/// Returns the fault outside a workload that keeps its new pods from starting, or may do so.
+pub(crate) fn outside_fault(snapshot: &Snapshot, key: &WorkloadKey) -> Option<NeverReady> {
+    if let Some(missing) = MissingConfig::needed_by(snapshot, key) {
+        return Some(missing.keeps_from_starting());
+    }
+    registries::doubt(snapshot, &key.namespace, &workloads::pod_template(snapshot, key)?.spec)
 }
 
-fn missing_config(snapshot: &Snapshot, new: &NewPod<'_, '_>) -> Option<NeverReady> {
-    Some(MissingConfig::needed_by(snapshot, new.workload)?.keeps_from_starting())
+fn never_ready(
+    snapshot: &Snapshot,
+    new: &NewPod<'_, '_>,
+    missing: Option<MissingConfig<'_>>,
+) -> Option<NeverReady> {
+    let siblings = if new.is_like_peers() { new.peers } else { &[] };
+    // For another template, its own references decide whether it needs what they miss.
+    let siblings = siblings.iter().copied().filter(|peer| {
+        MissingConfig::reported_by(snapshot, peer).is_none() || new.keeps_template()
+    });
+    readiness::gate_controller_down(snapshot, new.pod.spec)
+        .or_else(|| missing.map(|missing| missing.keeps_from_starting()))
+        .or_else(|| readiness::container_config_error(siblings))
+        .or_else(|| template_fault(new))
 }
 
 fn template_fault(new: &NewPod<'_, '_>) -> Option<NeverReady> {

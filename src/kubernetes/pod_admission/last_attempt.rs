@@ -27,6 +27,11 @@ pub(crate) fn creation_error(set: &ReplicaSet) -> Option<&Quoted> {
     Some(&failed_creation(set)?.message)
 }
 
+/// The condition carries only the message (`k8s.io/apiserver/pkg/admission/plugin/resourcequota`).
+pub(crate) fn is_from_quota(error: &Quoted) -> bool {
+    ["exceeded quota: ", "failed quota: "].iter().any(|start| error.unshortened().contains(start))
+}
+
 pub(in crate::kubernetes) fn failed_creation(set: &ReplicaSet) -> Option<&WrittenCondition> {
     set.status.conditions.iter().find(|condition| {
         condition.kind == "ReplicaFailure"

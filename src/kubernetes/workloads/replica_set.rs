@@ -7,8 +7,9 @@
 //! by its ReplicaSet.
 
 use crate::cluster::objects::WorkloadKind;
-use crate::cluster::objects::{Deployment, Pod, ReplicaSet};
+use crate::cluster::objects::{Deployment, Meta, Pod, REVISION_ANNOTATION, ReplicaSet};
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::workloads::{Owner, resolve_owner};
 
 /// Returns the desired replica count.
 pub(crate) fn desired_replicas(set: &ReplicaSet) -> i64 {
@@ -30,4 +31,20 @@ pub(crate) fn parent_deployment<'a>(
         .controller()
         .filter(|parent| parent.kind == WorkloadKind::Deployment && parent.group() == "apps")?;
     snapshot.deployments.find(&set.metadata.namespace, &parent.name)
+}
+
+/// Returns the revision of a ReplicaSet or a Deployment. Older snapshots lack the number.
+pub(crate) fn revision(metadata: &Meta) -> Option<u64> {
+    metadata.annotations.get_str(REVISION_ANNOTATION)?.parse().ok()
+}
+
+/// Returns whether a pod is known to be of an earlier revision of its Deployment.
+pub(crate) fn is_superseded(snapshot: &Snapshot, pod: &Pod) -> bool {
+    let Owner::ReplicaSet { set, deployment: Some(parent), .. } = resolve_owner(snapshot, pod)
+    else {
+        return false;
+    };
+    revision(&set.metadata)
+        .zip(revision(&parent.metadata))
+        .is_some_and(|(own, newest)| own < newest)
 }

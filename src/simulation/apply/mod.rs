@@ -63,6 +63,11 @@ pub(crate) fn apply(
             _ => scale(&old, &mut new, key, seed)?,
         }
     }
+    let limits =
+        edits.iter().filter(|edit| matches!(edit.kind, Kind::ResourceQuota | Kind::LimitRange));
+    for namespace in BTreeSet::from_iter(limits.map(|edit| &edit.namespace)) {
+        recovery::retry_rejected_pods(&old, &mut new, namespace, seed);
+    }
     if let Some(failed) = rollout::run_assumed(&mut new, &rollouts, seed).first() {
         return Err(failed.to_string());
     }

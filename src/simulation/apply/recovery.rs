@@ -2,11 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::objects::{Condition, NodeCondition, Pod, WorkloadKind};
+use crate::cluster::objects::{Condition, NodeCondition, Pod, ReplicaSet, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::health;
 use crate::kubernetes::missing_config::MissingConfig;
+use crate::kubernetes::pod_admission::last_attempt;
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
+use crate::simulation::quota_needs::{self, Demand};
 
 use super::{budgets, nodes, pods, scheduler};
 
@@ -96,7 +98,9 @@ pub(crate) fn start_pods_with_config(
     is_provided: impl Fn(MissingConfig<'_>) -> bool,
 ) {
     let waiting = MissingConfig::all(snapshot).filter(|(_, missing)| is_provided(*missing));
-    let started = waiting.filter_map(|(pod, _)| {
+    let waiting: Vec<&Pod> = waiting.map(|(pod, _)| pod).collect();
+    let keys = waiting.iter().filter_map(|pod| workloads::workload_key(snapshot, pod)).collect();
+    let started = waiting.into_iter().filter_map(|pod| {
         let (namespace, name) = pod.key();
         Some((snapshot.pods.id_of(namespace, name)?, make_ready(pod.clone())))
     });
@@ -105,7 +109,36 @@ pub(crate) fn start_pods_with_config(
         snapshot.objects.pods.replace_pods([], started);
         budgets::recompute_all(snapshot);
         count_ready_replicas(snapshot);
+        clear_failed_progress(snapshot, &keys);
     }
+}
+
+/// Creates the pods that a quota rejected in `old`, as far as they are admitted now.
+pub(super) fn retry_rejected_pods(
+    old: &Snapshot,
+    new: &mut Snapshot,
+    namespace: &str,
+    seed: usize,
+) {
+    let mut keys = BTreeSet::new();
+    for Demand { key, .. } in quota_needs::unmet_demands(old, namespace) {
+        let was_rejected = quota_needs::wanting_amounts(old, &key).is_some()
+            || quota_needs::with_missing_pods(old, &key).is_some();
+        if was_rejected && super::scale(old, new, &key, seed).is_ok() {
+            keys.insert(key);
+        }
+    }
+    let failed = new.replica_sets.loaded_in_namespace(namespace).iter().filter(|set| {
+        let parent = set.metadata.controller();
+        last_attempt::creation_error(set).is_some()
+            && parent.is_some_and(|own| {
+                keys.contains(&WorkloadKey::new(&own.kind, namespace, &own.name))
+            })
+    });
+    let cleared =
+        failed.cloned().map(|set| ReplicaSet { status: Default::default(), ..set }).collect();
+    new.objects.replica_sets.upsert_all(cleared);
+    clear_failed_progress(new, &keys);
 }
 
 /// A Deployment reports no failure any more once its new pods are Ready.

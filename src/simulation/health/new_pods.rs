@@ -9,13 +9,11 @@ use crate::cluster::objects::{ContainerStatus, Node, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::health::{self, Activity, PodFault, StartStep};
 use crate::kubernetes::new_pod::Admission;
+use crate::kubernetes::registries::FAILED_PULL_SECONDS;
 use crate::kubernetes::scheduling::{self, Decision, IncomingPod, NodeConstraints, Placement};
 use crate::kubernetes::{clock, crash_loops, node_defects, patience, workloads};
 
 use super::{Health, Progress, Symptom, WorkloadPods, daemon_sets};
-
-/// The time after which failed pulls are no accident. The kubelet has then tried three times.
-const FAILED_PULL_SECONDS: u32 = 60;
 
 /// Pods that start within this time were created together, so neither is evidence against the other.
 const SAME_BATCH_SECONDS: i64 = 60;

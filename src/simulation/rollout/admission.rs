@@ -8,8 +8,9 @@ use crate::kubernetes::admission::{self, AdmissionRequest, WebhookMatch};
 use crate::kubernetes::new_pod::{self, Cause, NewPod, Prospects, Stage};
 use crate::kubernetes::pod_admission::quota::{self, Quota, QuotaUsage};
 use crate::kubernetes::scheduling::IncomingPod;
-use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::workloads::{WorkloadKey, replica_set};
 use crate::simulation::apply::rollout::same_template;
+use crate::simulation::health::WorkloadPods;
 
 use super::model::GroupModel;
 use super::plan::{Plan, Rollout, Workload};
@@ -81,7 +82,7 @@ impl Rollout {
 }
 
 impl<'a> GroupModel<'a> {
-    pub(super) fn add_quotas(&mut self, namespace: &str) {
+    pub(super) fn add_quotas(&mut self, namespace: &str, plans: &[Plan<'_>]) {
         for resource_quota in quota::pod_quotas(self.snapshot(), namespace).unwrap_or_default() {
             let quota = match Quota::new(resource_quota) {
                 Ok(quota) => quota,
@@ -93,7 +94,10 @@ impl<'a> GroupModel<'a> {
                 }
             };
             let mut change = QuotaUsage::zero();
-            for pod in self.simulator.leaving.iter().filter(|pod| counts(&quota, pod)) {
+            let surging = surge_pods_of_others(self.snapshot(), namespace, plans);
+            for pod in
+                self.simulator.leaving.iter().chain(&surging).filter(|pod| counts(&quota, pod))
+            {
                 change.subtract(
                     &QuotaUsage::for_pod(&pod.spec, pod.is_finished()).unwrap_or_default(),
                 );
@@ -175,4 +179,27 @@ impl<'a> GroupModel<'a> {
 
 pub(super) fn counts(quota: &Quota<'_>, pod: &Pod) -> bool {
     pod.metadata.namespace == quota.namespace() && quota.matches_scopes(&pod.spec) != Some(false)
+}
+
+/// Returns the old pods that other rollouts will stop, because their new pods are on their way.
+fn surge_pods_of_others<'a>(
+    snapshot: &'a Snapshot,
+    namespace: &str,
+    plans: &[Plan<'_>],
+) -> Vec<&'a Pod> {
+    let mut surplus = Vec::new();
+    for deployment in snapshot.deployments.loaded_in_namespace(namespace) {
+        let desired = deployment.spec.replicas.unwrap_or(1);
+        if deployment.status.replicas <= desired || deployment.spec.paused {
+            continue;
+        }
+        let key = WorkloadKey::from_deployment(deployment);
+        let workload = WorkloadPods::find(snapshot, &key);
+        if plans.iter().all(|plan| plan.rollout.key() != key) && workload.is_on_its_way() {
+            let active = workload.pods.iter().copied().filter(|pod| replica_set::is_active(pod));
+            let count = active.clone().count().saturating_sub(desired.try_into().unwrap_or(0));
+            surplus.extend(active.filter(|pod| pod.is_ready()).take(count));
+        }
+    }
+    surplus
 }

@@ -119,7 +119,7 @@ impl<'a> GroupModel<'a> {
         let (rollouts, pods, quotas, gaps) = Default::default();
         let mut model = Self { simulator, rollouts, pods, quotas, gaps };
         let namespaces = plans.iter().map(|plan| plan.template.metadata.namespace.as_str());
-        BTreeSet::from_iter(namespaces).into_iter().for_each(|it| model.add_quotas(it));
+        BTreeSet::from_iter(namespaces).into_iter().for_each(|it| model.add_quotas(it, plans));
         let own: BTreeSet<_> = plans.iter().flat_map(Plan::existing_pods).map(Pod::key).collect();
         for plan in plans {
             model.add_rollout(plan, &own);
@@ -248,7 +248,7 @@ impl<'a> GroupModel<'a> {
     /// Adds what can stop the pods of one of [`Plan::parts`].
     fn add_prospects(&self, rollout: &mut RolloutModel<'a>, index: usize) {
         let (plan, part) = (rollout.plan, &rollout.plan.parts()[index]);
-        let Prospects { mut admission, obstacles, unread_driver, never_ready } =
+        let Prospects { mut admission, obstacles, unread_driver, never_ready, doubt: outside } =
             self.assess_part(plan, part);
         if part.replicas > 0 {
             self.gaps.borrow_mut().extend(
@@ -262,7 +262,8 @@ impl<'a> GroupModel<'a> {
             never_ready.map(|cause| cause.reason).or_else(|| part.rollout.missing.clone());
         let placement = &self.simulator.placement;
         let doubt = || readiness_doubt(placement, part, &admission);
-        rollout.doubt = rollout.doubt.take().or_else(doubt);
+        let outside = outside.map(|cause| ReadinessDoubt::Failing(cause.reason));
+        rollout.doubt = rollout.doubt.take().or_else(doubt).or(outside);
         rollout.refusal = rollout.refusal.take().or(admission.refusal);
         rollout.never_ready = rollout.never_ready.take().or(never_ready);
         rollout.starts[index].obstacles = obstacles;

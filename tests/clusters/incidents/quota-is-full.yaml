@@ -14,6 +14,12 @@ cases:
     {ask: [node-failure, n1], verdict: at-risk, exit: 1, findings: [failure-stays-down], shows: *step}
   a rollout does not stop its old pod first:
     {ask: [rollout-preflight, deployment/web, -n, shop], verdict: unsafe, exit: 1, findings: [rollout-stalls], shows: *step, hides: [stop an old pod]}
+  with the raise, the missing pods come:
+    ask: [audit, -n, shop, --with, 'kubectl patch resourcequota compute -n shop --type=merge -p ''{"spec":{"hard":{"requests.cpu":"1"}}}''']
+    verdict: at-risk
+    exit: 1
+    findings: [single-replica]
+    absent: [replicas-not-ready, rollout-stalls]
   a missing pod that is too large takes nothing:
     {ask: [n3], verdict: safe, outcome: finishes, exit: 0, absent: [replacement-not-created]}
 ---

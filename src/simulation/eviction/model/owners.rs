@@ -97,11 +97,12 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
         admitted: Option<&'a PodSpec>,
     ) -> ControllerId {
         let mut controller = self.new_controller(index, workload, own_template, admitted);
-        let Prospects { admission, obstacles, unread_driver, never_ready } =
+        let Prospects { admission, obstacles, unread_driver, never_ready, doubt } =
             self.assess_replacement(index, &controller);
         controller.obstacles = obstacles;
         controller.never_ready = never_ready.or(controller.never_ready);
-        controller.doubt = self.doubt_about_replacement(index, &controller, &admission);
+        controller.doubt = (self.doubt_about_replacement(index, &controller, &admission))
+            .or(doubt.map(|cause| cause.reason));
         self.admissions.add(admission);
 
         let uncertain = controller.single_attach_claims.iter().find(|(_, certain)| !certain);
