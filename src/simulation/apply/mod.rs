@@ -65,7 +65,8 @@ pub(crate) fn apply(
     }
     let limits =
         edits.iter().filter(|edit| matches!(edit.kind, Kind::ResourceQuota | Kind::LimitRange));
-    for namespace in BTreeSet::from_iter(limits.map(|edit| &edit.namespace)) {
+    let namespaces: BTreeSet<&String> = limits.map(|edit| &edit.namespace).collect();
+    for namespace in namespaces {
         recovery::retry_rejected_pods(&old, &mut new, namespace, seed);
     }
     if let Some(failed) = rollout::run_assumed(&mut new, &rollouts, seed).first() {

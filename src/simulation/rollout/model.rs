@@ -118,8 +118,11 @@ impl<'a> GroupModel<'a> {
     pub(super) fn new(simulator: &'a Simulator<'a>, plans: &'a [Plan<'a>]) -> Self {
         let (rollouts, pods, quotas, gaps) = Default::default();
         let mut model = Self { simulator, rollouts, pods, quotas, gaps };
-        let namespaces = plans.iter().map(|plan| plan.template.metadata.namespace.as_str());
-        BTreeSet::from_iter(namespaces).into_iter().for_each(|it| model.add_quotas(it, plans));
+        let namespaces: BTreeSet<&str> =
+            plans.iter().map(|plan| plan.template.metadata.namespace.as_str()).collect();
+        for namespace in namespaces {
+            model.add_quotas(namespace, plans);
+        }
         let own: BTreeSet<_> = plans.iter().flat_map(Plan::existing_pods).map(Pod::key).collect();
         for plan in plans {
             model.add_rollout(plan, &own);
