@@ -131,6 +131,22 @@ mod tests {
     }
 
     #[test]
+    fn workloads_share_config_only_if_all_need_it_in_one_namespace() {
+        let users =
+            [("n", "a", "tls"), ("n", "b", "tls"), ("n", "c", "key"), ("other", "d", "tls")];
+        let deployments = users.map(|(namespace, name, secret)| {
+            format!(
+                "{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: {name}, namespace: {namespace}}}, \
+                 spec: {{template: {{spec: {{volumes: [{{name: v, secret: {{secretName: {secret}}}}}]}}}}}}}}\n---\n"
+            )
+        });
+        let cluster = snapshot(&deployments.concat());
+        let key = |index: usize| WorkloadKey::new("Deployment", users[index].0, users[index].1);
+        let share = |other| share_config(&cluster, &BTreeSet::from([key(0), key(other)]));
+        assert_eq!([1, 2, 3].map(share), [true, false, false]);
+    }
+
+    #[test]
     fn crash_loops_are_of_the_node_only_if_several_workloads_have_them_only_there() {
         let (first, second) = (("a", "n1", CRASHING), ("b", "n1", CRASHING));
         let of_node = Some(NodeDefect::CrashLoops.describe());

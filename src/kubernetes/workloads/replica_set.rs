@@ -48,3 +48,30 @@ pub(crate) fn is_superseded(snapshot: &Snapshot, pod: &Pod) -> bool {
         .zip(revision(&parent.metadata))
         .is_some_and(|(own, newest)| own < newest)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::testing::snapshot;
+
+    fn is_superseded_with(own: &str, newest: &str) -> bool {
+        let cluster = snapshot(&format!(
+            "{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: web, namespace: n, \
+             annotations: {{{REVISION_ANNOTATION}: '{newest}'}}}}}}\n---\n\
+             {{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: web-1, namespace: n, \
+             annotations: {{{REVISION_ANNOTATION}: '{own}'}}, \
+             ownerReferences: [{{apiVersion: apps/v1, kind: Deployment, name: web, controller: true}}]}}}}\n---\n\
+             {{apiVersion: v1, kind: Pod, metadata: {{name: web-1-a, namespace: n, \
+             ownerReferences: [{{apiVersion: apps/v1, kind: ReplicaSet, name: web-1, controller: true}}]}}}}"
+        ));
+        is_superseded(&cluster, &cluster.pods.loaded()[0])
+    }
+
+    #[test]
+    fn a_pod_is_superseded_only_by_a_known_later_revision() {
+        assert!(is_superseded_with("9", "10"));
+        assert!(!is_superseded_with("10", "10"));
+        assert!(!is_superseded_with("", "10"));
+        assert!(!is_superseded_with("9", ""));
+    }
+}

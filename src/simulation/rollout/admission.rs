@@ -203,3 +203,47 @@ fn surge_pods_of_others<'a>(
     }
     surplus
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::testing::snapshot;
+
+    /// Returns the pods that a Deployment with one replica, an old pod and a new one will stop.
+    fn stopping(is_paused: bool, waiting_reason: &str) -> Vec<String> {
+        let owner = |kind, name| {
+            format!(
+                "ownerReferences: [{{apiVersion: apps/v1, kind: {kind}, name: {name}, controller: true}}]"
+            )
+        };
+        let mut objects = vec![format!(
+            "{{apiVersion: apps/v1, kind: Deployment, metadata: {{name: web, namespace: n}}, \
+             spec: {{replicas: 1, paused: {is_paused}}}, status: {{replicas: 2}}}}"
+        )];
+        let ready = "conditions: [{type: Ready, status: 'True'}], phase: Running".to_owned();
+        let waiting = format!(
+            "containerStatuses: [{{name: c, state: {{waiting: {{reason: {waiting_reason}}}}}}}], phase: Pending"
+        );
+        for (name, status) in [("old", ready), ("new", waiting)] {
+            objects.push(format!(
+                "{{apiVersion: apps/v1, kind: ReplicaSet, metadata: {{name: {name}, namespace: n, {}}}}}",
+                owner("Deployment", "web")
+            ));
+            objects.push(format!(
+                "{{apiVersion: v1, kind: Pod, metadata: {{name: {name}, namespace: n, {}}}, \
+                 spec: {{nodeName: n1, containers: [{{name: c}}]}}, status: {{{status}}}}}",
+                owner("ReplicaSet", name)
+            ));
+        }
+        let cluster = snapshot(&objects.join("\n---\n"));
+        let pods = surge_pods_of_others(&cluster, "n", &[]);
+        pods.iter().map(|pod| pod.metadata.name.clone()).collect()
+    }
+
+    #[test]
+    fn only_a_rollout_that_goes_on_frees_quota() {
+        assert_eq!(stopping(false, "ContainerCreating"), ["old"]);
+        assert!(stopping(true, "ContainerCreating").is_empty());
+        assert!(stopping(false, "InvalidImageName").is_empty());
+    }
+}
