@@ -202,9 +202,9 @@ pub(crate) fn state_resources(snapshot: &Snapshot, key: &WorkloadKey) -> Option<
 
 /// Repairs what keeps new pods from becoming Ready.
 pub(crate) fn of_never_ready(why: &NeverReady) -> Remedy {
-    let missing = why.missing.as_ref();
+    let named = why.broken_object.as_ref();
     let broken_object =
-        missing.map(|(kind, name)| Box::new(ObjectRef::new(kind, &why.namespace, name)));
+        named.map(|(kind, name)| Box::new(ObjectRef::new(kind, &why.namespace, name)));
     Remedy { broken_object, ..Remedy::repair(why.step.clone()) }
 }
 

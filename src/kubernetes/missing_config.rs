@@ -89,7 +89,7 @@ impl<'a> MissingConfig<'a> {
             reason: format!("it needs {self}, which is missing"),
             step: format!("{repair} in namespace {namespace}, or correct the references to it"),
             namespace: namespace.to_owned(),
-            missing: Some((kind, name.to_owned())),
+            broken_object: Some((kind, name.to_owned())),
         }
     }
 }

@@ -27,7 +27,7 @@ pub struct NeverReady {
     pub step: String,
     pub namespace: String,
     /// The kind and the name of the object in `namespace` that the step repairs.
-    pub missing: Option<(&'static str, String)>,
+    pub broken_object: Option<(&'static str, String)>,
 }
 
 const CONFIG_ERROR_REASON: &str = "CreateContainerConfigError";
@@ -50,7 +50,7 @@ pub(crate) fn gate_controller_down(snapshot: &Snapshot, spec: &PodSpec) -> Optio
             reason: format!("its readiness gate needs {}, which has no Ready pod", first.name),
             step: format!("repair {}", first.name),
             namespace: first.namespace.to_string(),
-            missing: None,
+            broken_object: None,
         })
     })
 }
@@ -85,7 +85,7 @@ pub(super) fn container_config_error<'p>(
         reason: format!("it has the template of {name}, which is in {CONFIG_ERROR_REASON}"),
         step: format!("repair the configuration of {name}"),
         namespace: namespace.to_owned(),
-        missing: None,
+        broken_object: None,
     })
 }
 

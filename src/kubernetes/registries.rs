@@ -74,7 +74,7 @@ pub(crate) fn doubt(snapshot: &Snapshot, namespace: &str, spec: &PodSpec) -> Opt
                     reason: format!("other pods cannot pull from {registry}: {error}"),
                     step: pull.step(),
                     namespace: String::new(),
-                    missing: Some(("Registry", registry.to_owned())),
+                    broken_object: Some(("Registry", registry.to_owned())),
                 });
             }
         }

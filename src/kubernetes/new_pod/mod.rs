@@ -147,6 +147,6 @@ fn template_fault(new: &NewPod<'_, '_>) -> Option<NeverReady> {
         reason,
         step: format!("repair the template of {name}"),
         namespace: namespace.clone(),
-        missing: None,
+        broken_object: None,
     })
 }

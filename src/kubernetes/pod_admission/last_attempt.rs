@@ -12,9 +12,12 @@ use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::admission;
 use crate::text::quoted::Quoted;
 
+const EXCEEDED_QUOTA: &str = "exceeded quota";
+const FAILED_QUOTA: &str = "forbidden: failed quota";
+
 /// Fragments of the error messages of the admission plugins that are simulated here.
 const SIMULATED_ERRORS: [&str; 6] = [
-    "forbidden: failed quota",
+    FAILED_QUOTA,
     "usage per ",
     "must be less than or equal to",
     "error looking up service account",
@@ -29,7 +32,7 @@ pub(crate) fn creation_error(set: &ReplicaSet) -> Option<&Quoted> {
 
 /// The condition carries only the message (`k8s.io/apiserver/pkg/admission/plugin/resourcequota`).
 pub(crate) fn is_from_quota(error: &Quoted) -> bool {
-    ["exceeded quota: ", "failed quota: "].iter().any(|start| error.unshortened().contains(start))
+    [EXCEEDED_QUOTA, FAILED_QUOTA].iter().any(|start| error.unshortened().contains(start))
 }
 
 pub(in crate::kubernetes) fn failed_creation(set: &ReplicaSet) -> Option<&WrittenCondition> {
@@ -55,7 +58,7 @@ pub(in crate::kubernetes) fn obstacle(
     {
         return None;
     }
-    if text.contains("exceeded quota") {
+    if text.contains(EXCEEDED_QUOTA) {
         // Evicting the old pod frees its quota, which may be enough.
         return snapshot.quotas.loaded_in_namespace(&meta.namespace).is_empty().then(|| {
             AdmissionObstacle::Undecided {

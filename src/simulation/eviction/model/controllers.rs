@@ -239,7 +239,7 @@ impl<'a> OwnerPass<'_, 'a> {
             reason: format!("it has the template of {}, which is not Ready", unready.metadata.name),
             step: format!("repair the rollout of {}", owner_name(owner)),
             namespace: pod.metadata.namespace.to_string(),
-            missing: None,
+            broken_object: None,
         })
     }
 
