@@ -20,7 +20,7 @@ use crate::gpustack::values::ZONE_LABEL;
 use crate::kubernetes::autoscaling;
 use crate::kubernetes::disruption;
 use crate::kubernetes::health;
-use crate::kubernetes::scheduling::{self, Constraint, Decision, NodeConstraints};
+use crate::kubernetes::scheduling::{self, Constraint};
 use crate::kubernetes::workloads::{self, WorkloadKey, desired_replicas, pod_template};
 use crate::simulation::rollout::Workload;
 
@@ -149,13 +149,8 @@ pub(super) fn suitable_nodes<'a>(
     snapshot: &'a Snapshot,
     key: &WorkloadKey,
 ) -> impl Iterator<Item = &'a Node> + use<'a> {
-    let rules =
-        pod_template(snapshot, key).map(|template| NodeConstraints::from_spec(&template.spec));
-    snapshot.nodes.loaded().iter().filter(move |node| {
-        rules.as_ref().is_some_and(|rules| {
-            scheduling::could_ever_run(snapshot, node, rules) == Decision::Fits
-        })
-    })
+    let template = pod_template(snapshot, key);
+    template.map(|own| scheduling::suitable_nodes(snapshot, &own.spec)).into_iter().flatten()
 }
 
 /// Returns whether a workload without volumes is spread over zones, but has nodes in only one.
@@ -410,10 +405,7 @@ pub(crate) fn spot_step(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Remedy
     let labels: Vec<_> = nodes.map(autoscaling::spot_label).collect::<Option<_>>()?;
     let (label, value) = labels.first()?;
 
-    let rules = NodeConstraints::from_spec(&pod_template(snapshot, key)?.spec);
-    let mut others =
-        snapshot.nodes.loaded().iter().filter(|node| autoscaling::spot_label(node).is_none());
-    if !others.any(|node| scheduling::could_ever_run(snapshot, node, &rules) == Decision::Fits) {
+    if suitable_nodes(snapshot, key).all(|node| autoscaling::spot_label(node).is_some()) {
         return None;
     }
     Some(Remedy::new(format!(

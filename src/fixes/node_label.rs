@@ -5,7 +5,7 @@ use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
 use crate::document::finding::{ObjectRef, Remedy};
-use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
+use crate::kubernetes::scheduling;
 use crate::kubernetes::selectors;
 use crate::kubernetes::workloads::{self, WorkloadKey, pod_template};
 
@@ -39,7 +39,6 @@ pub(crate) fn candidates(context: FixContext<'_>, key: &WorkloadKey) -> Vec<Fix>
     };
     let mut unselective = spec.clone();
     unselective.node_selector = Default::default();
-    let constraints = NodeConstraints::from_spec(&unselective);
 
     let missing_labels = |node: &Node| {
         let mut missing = Vec::new();
@@ -55,13 +54,9 @@ pub(crate) fn candidates(context: FixContext<'_>, key: &WorkloadKey) -> Vec<Fix>
         }
         (!missing.is_empty()).then_some(missing)
     };
-    let usable =
-        snapshot.nodes.loaded().iter().filter(|node| node.is_ready() && !node.spec.unschedulable);
-    let fixes = usable.filter_map(|node| {
-        let labels = missing_labels(node)?;
-        let fits = scheduling::could_ever_run(snapshot, node, &constraints) == Decision::Fits;
-        fits.then(|| label(&node.metadata.name, labels))
-    });
+    let usable = scheduling::suitable_nodes(snapshot, &unselective)
+        .filter(|node| node.is_ready() && !node.spec.unschedulable);
+    let fixes = usable.filter_map(|node| Some(label(&node.metadata.name, missing_labels(node)?)));
     fixes.take(MAX_NODES).collect()
 }
 

@@ -102,9 +102,9 @@ pub(crate) fn preferably_over_nodes(
 /// Returns whether a workload accepts a node that is too small for its pod. Such a node stays a
 /// domain with 0 pods, so `maxSkew: 1` allows only one pod on each other node
 /// (`podtopologyspread/filtering.go`, minMatchNum).
-fn has_node_without_room(context: FixContext<'_>, key: &WorkloadKey) -> bool {
-    let Some(deployment) = context.deployment(key) else { return false };
-    let (snapshot, spec) = (context.snapshot, &deployment.spec.template.spec);
+pub(crate) fn has_node_without_room(context: FixContext<'_>, key: &WorkloadKey) -> bool {
+    let Some(template) = pod_template(context.snapshot, key) else { return false };
+    let (snapshot, spec) = (context.snapshot, &template.spec);
     let constraints = NodeConstraints::from_spec(spec);
     let mut small = scheduling::nodes_too_small(snapshot, spec).into_iter();
     small.any(|node| scheduling::could_ever_run(snapshot, node, &constraints) == Decision::Fits)

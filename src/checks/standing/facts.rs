@@ -58,7 +58,7 @@ pub(crate) struct ClusterFacts<'a> {
     rollouts: OnceCell<BTreeMap<WorkloadKey, NextRollout>>,
     /// Cached evaluation of the PDBs.
     budgets: OnceCell<BudgetAnalyses<'a>>,
-    /// Cache for `suitable_nodes`, keyed by the pod's node constraints.
+    /// Cache for `suitable_nodes`: the nodes of any size that a pod's node constraints accept.
     suitable_nodes: RefCell<HashMap<NodeConstraints, Rc<[&'a Node]>>>,
     /// Cache for `quota_needs`, keyed by namespace.
     quota_needs: RefCell<HashMap<String, Rc<[QuotaNeed]>>>,
@@ -315,8 +315,15 @@ impl<'a> ClusterFacts<'a> {
             scheduling::could_ever_run(self.snapshot, node, &constraints) == Decision::Fits
         };
         let mut cache = self.suitable_nodes.borrow_mut();
-        let suitable = cache.entry(constraints.clone());
-        Ok(suitable.or_insert_with(|| nodes.iter().filter(suits).collect()).clone())
+        let accepted = cache.entry(constraints.clone());
+        let accepted = accepted.or_insert_with(|| nodes.iter().filter(suits).collect());
+
+        let small = scheduling::small_for_good(self.snapshot, spec);
+        if small.is_empty() {
+            return Ok(accepted.clone());
+        }
+        let is_large = |node: &&Node| !small.contains(node.metadata.name.as_str());
+        Ok(accepted.iter().copied().filter(is_large).collect())
     }
 
     /// Returns the quotas of a namespace that are too small for its missing pods.

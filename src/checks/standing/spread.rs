@@ -148,9 +148,9 @@ fn manual_move_remedy(
         if spec.topology_spread_constraints.iter().any(|own| selects_no_pod(facts.snapshot, own)) {
             return Remedy::new(ADD_SELECTOR);
         }
-        return Remedy::new(format!(
-            "spread them over {HOSTNAME} with maxSkew 1 and DoNotSchedule"
-        ));
+        let is_preferred = fixes::spread::has_node_without_room(facts.fixes(), &workload.key);
+        let mode = if is_preferred { "ScheduleAnyway" } else { "DoNotSchedule" };
+        return Remedy::new(format!("spread them over {HOSTNAME} with maxSkew 1 and {mode}"));
     }
     if others.keys().any(|decision| matches!(decision, Decision::Unknown(_))) {
         return Remedy::new(format!(
@@ -184,6 +184,10 @@ fn is_leader(workload: &WorkloadFacts<'_>, pod: &Pod) -> bool {
 
 /// Reports replicas that are all in one zone although nodes in another zone could run them.
 pub(crate) fn check_shared_zone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
+    let zones: BTreeSet<&str> = facts.snapshot.nodes.loaded().iter().filter_map(zone).collect();
+    if zones.len() < 2 {
+        return Vec::new();
+    }
     let mut findings = Vec::new();
     for workload in &facts.workloads {
         let placed: Vec<&&Pod> = workload.pods.iter().filter(|pod| facts.is_ready(pod)).collect();
@@ -247,8 +251,12 @@ pub(crate) fn check_too_few_nodes(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         );
         let constraints = NodeConstraints::from_spec(spec);
         let mut refused: BTreeMap<String, usize> = BTreeMap::new();
+        let small = scheduling::small_for_good(facts.snapshot, spec);
         for node in facts.snapshot.nodes.loaded() {
             match scheduling::could_ever_run(facts.snapshot, node, &constraints) {
+                Decision::Fits if small.contains(node.metadata.name.as_str()) => {
+                    *refused.entry("too small for its requests".to_owned()).or_default() += 1;
+                }
                 Decision::Fits => {}
                 Decision::Refused(Rejection { message: why, .. })
                 | Decision::Unknown(Undecided { why, .. }) => *refused.entry(why).or_default() += 1,

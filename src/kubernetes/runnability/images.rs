@@ -8,9 +8,7 @@ use super::StartupObstacle;
 use super::kubelet_admission::{OS_LABEL, declared_os_names, nodes_with_other_value};
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Node, Pod, PodSpec};
-use crate::kubernetes::scheduling::{
-    Decision, IncomingPod, NodeConstraints, NodeSet, Placement, could_ever_run,
-};
+use crate::kubernetes::scheduling::{IncomingPod, NodeSet, Placement, suitable_nodes};
 
 /// Architecture label that the kubelet sets on its node.
 const ARCH_LABEL: &str = "kubernetes.io/arch";
@@ -185,12 +183,10 @@ pub(crate) fn unproven_architecture(
     if domains.len() < 2 {
         return None;
     }
-    let constraints = NodeConstraints::from_spec(spec);
-    snapshot.nodes.loaded().iter().find_map(|node| {
+    suitable_nodes(snapshot, spec).find_map(|node| {
         let architecture = node.metadata.labels.get_str(ARCH_LABEL)?;
         let image = first_unproven_image(placement, spec, domains.get(architecture)?)?;
-        let is_eligible = could_ever_run(snapshot, node, &constraints) == Decision::Fits;
-        is_eligible.then(|| UnprovenImage {
+        Some(UnprovenImage {
             image: image.to_owned(),
             node: node.metadata.name.clone(),
             architecture: architecture.to_owned(),

@@ -72,6 +72,7 @@ mod prepared;
 mod rejection;
 mod resources_fit;
 mod scores;
+mod suitable;
 mod taint_toleration;
 #[cfg(test)]
 pub(super) mod testing;
@@ -119,6 +120,7 @@ pub use self::volume_limits::{csi_driver, pod_csi_drivers};
 pub(crate) use self::volumes::class_of_new_claim;
 pub use self::volumes::{SingleAttachVolume, single_attach_volume, unread_storage_lists};
 pub(crate) use resources_fit::{Demand, has_room, is_too_small, nodes_too_small};
+pub(crate) use suitable::{small_for_good, suitable_nodes};
 
 /// The result of the scheduler's filters for one pod and node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -304,7 +304,7 @@ pub(super) fn filter(
 }
 
 /// Returns whether one of the DeviceClasses provides an extended resource.
-fn is_provided_by_class(classes: &[DeviceClass], resource: &str) -> bool {
+pub(super) fn is_provided_by_class(classes: &[DeviceClass], resource: &str) -> bool {
     let mut names = classes.iter().filter_map(|class| class.spec.extended_resource_name.as_deref());
     names.any(|name| name == resource)
 }
