@@ -19,8 +19,8 @@ pub(crate) fn suitable_nodes<'a>(
     })
 }
 
-/// Returns the names of the nodes that are too small for a pod, unless they may get its devices
-/// back, or from a DeviceClass.
+/// Returns the names of the nodes that are too small for a pod. A node is left out if it has lost
+/// the pod's devices, or if a DeviceClass may provide them.
 pub(crate) fn small_for_good<'a>(snapshot: &'a Snapshot, spec: &PodSpec) -> BTreeSet<&'a str> {
     let mut devices = requests(spec);
     devices.retain(|(name, _)| name.contains('/'));
