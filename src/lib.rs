@@ -58,3 +58,8 @@ pub mod what_if;
 
 // `Cargo.toml` lists these only for their features. Cargo would report them as unused.
 use {getrandom as _, hashbrown as _, num_integer as _, once_cell as _, regex_automata as _};
+
+/// Most of what a large cluster takes is made of small values, and musl's own allocator is slow at
+/// these. It is set here, so that the tests also get it in optimized form.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

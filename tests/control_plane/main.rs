@@ -89,9 +89,6 @@ const COMPONENTS_ENV_VAR: &str = "CONTROL_PLANE_COMPONENTS";
 /// only the exit code matters.
 const RESULT_ENV_VAR: &str = "CONTROL_PLANE_RESULT";
 
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
 fn main() {
     if let (Some(file), Some(components)) =
         (std::env::var_os(STATE_ENV_VAR), std::env::var_os(COMPONENTS_ENV_VAR))

@@ -67,9 +67,6 @@ use crate::runner::kind_of;
 use crate::sample::Extent;
 use crate::short_form::system_classes;
 
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
 fn main() {
     let arguments = Arguments::from_args();
     // A trial that is asked for by name must run, even if it is outside of the sample.

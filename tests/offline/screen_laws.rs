@@ -141,8 +141,20 @@ pub fn without_markup(output: &str) -> String {
     text.split('<').filter_map(|part| Some(part.split_once('>')?.1)).collect()
 }
 
+/// Returns the ASCII letters and digits, in lower case. This crate is not optimized, and iterator
+/// adapters would take a twentieth of the laws' time.
 pub fn letters(text: &str) -> String {
-    text.to_lowercase().chars().filter(char::is_ascii_alphanumeric).collect()
+    let mut kept = Vec::with_capacity(text.len());
+    let mut rest = text.as_bytes();
+    while let [byte, tail @ ..] = rest {
+        match byte {
+            b'a'..=b'z' | b'0'..=b'9' => kept.push(*byte),
+            b'A'..=b'Z' => kept.push(byte.to_ascii_lowercase()),
+            _ => {}
+        }
+        rest = tail;
+    }
+    String::from_utf8(kept).expect("ASCII")
 }
 
 /// Returns the lines of each table, with its header and without the notes below its rows.
