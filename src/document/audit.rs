@@ -99,9 +99,10 @@ pub struct Problem {
     /// Whether it stops the one drain that the user asked about.
     #[serde(skip)]
     pub stops_asked_drain: bool,
-    /// Whether its event is the failure of a whole zone.
+    /// Whether its event is the failure of a whole zone or of all spot nodes, so that a copy of a
+    /// failed node would fail, too.
     #[serde(skip)]
-    pub loses_zone: bool,
+    pub loses_pool: bool,
     /// The workloads whose webhooks deadlock, if that is the cause.
     #[serde(skip)]
     pub culprits: Vec<WorkloadKey>,

@@ -108,6 +108,8 @@ pub enum RecoveryCause {
     VolumePinned,
     /// A topology spread constraint still counts the failed node.
     Spread,
+    /// The replacement selects no node, not even a failed one.
+    NodeSelector,
     /// The replacement fits on no other node for another reason.
     Unschedulable,
     /// The replacement is scheduled, but does not become Ready.
@@ -135,7 +137,10 @@ pub enum RecoveryCause {
 impl RecoveryCause {
     /// Returns whether the workload does not recover even if the nodes return.
     pub(crate) fn is_permanent(self) -> bool {
-        matches!(self, Self::WebhookDeadlock | Self::JobFails | Self::NotRecreated)
+        matches!(
+            self,
+            Self::WebhookDeadlock | Self::JobFails | Self::NotRecreated | Self::NodeSelector
+        )
     }
 }
 

@@ -1,12 +1,13 @@
 //! Words the object that keeps a pod off every node, and its repair. Every command uses these words.
 
-use crate::kubernetes::scheduling::{Constraint, LostDevices, Unplaced};
+use crate::kubernetes::accelerators::is_accelerator;
+use crate::kubernetes::scheduling::{Constraint, LostDevices, Unplaced, UnusableDomains};
 use crate::kubernetes::taints::{self, Temporary};
 
 use super::finding::Remedy;
-use super::phrasing::{abbreviated_sentence_list, describe_nodes};
+use super::phrasing::{abbreviated_sentence_list, describe_nodes, singular_or_plural};
 
-/// The number of taints that a cause names.
+/// The number of taints or zones that a cause names.
 const MAX_NAMED: usize = 2;
 
 /// Returns a clause that follows "because", and in which "it" is the pod.
@@ -14,6 +15,25 @@ pub(crate) fn why(unplaced: &Unplaced) -> String {
     match unplaced {
         Unplaced::MissingLabel(Some(label)) => format!("no node has the label {label}"),
         Unplaced::MissingLabel(None) => Constraint::NodeAffinity.describe("no node"),
+        Unplaced::LostLabel { label, nodes, actual } => {
+            let has = singular_or_plural(nodes.len(), "has", "have");
+            let instead = actual.as_ref().map(|value| format!(", but the value {value}"));
+            format!(
+                "{} no longer {has} the label {label}{}",
+                describe_nodes(nodes),
+                instead.unwrap_or_default()
+            )
+        }
+        Unplaced::UnusableDomains(domains @ UnusableDomains { values, resource, .. }) => {
+            let counted = match describe_zones(domains) {
+                Some(zones) => format!("{zones}, where no node has"),
+                None => {
+                    let does = singular_or_plural(values.len(), "does", "do");
+                    format!("{}, which {does} not have", describe_nodes(values))
+                }
+            };
+            format!("its spread constraint also counts {counted} enough {resource}")
+        }
         Unplaced::NamedNodes(_) => Constraint::NodeAffinity.describe("no other node"),
         Unplaced::LostDevices(LostDevices { node, device, installed: 0, .. }) => {
             format!("{node} offers no {device} any more")
@@ -39,6 +59,20 @@ pub(crate) fn remedy(unplaced: &Unplaced, name: &str) -> Remedy {
         Unplaced::MissingLabel(None) => {
             Remedy::new(format!("add a node that it selects, {correct}"))
         }
+        Unplaced::LostLabel { nodes, .. } => {
+            let step = format!(
+                "correct the node selector or affinity of {name}, or restore that label on {}",
+                describe_nodes(nodes)
+            );
+            Remedy { spare_node: nodes.first().cloned(), ..Remedy::new(step) }
+        }
+        Unplaced::UnusableDomains(domains) => {
+            let place = describe_zones(domains).map(|zones| format!(" in {zones}"));
+            Remedy::new(format!(
+                "add a node that can run {name}{}, or use ScheduleAnyway in its spread",
+                place.unwrap_or_default()
+            ))
+        }
         Unplaced::NamedNodes(nodes) => Remedy::new(format!(
             "let the node selector or affinity of {name} allow more nodes than {}",
             describe_nodes(nodes)
@@ -58,6 +92,16 @@ pub(crate) fn remedy(unplaced: &Unplaced, name: &str) -> Remedy {
     }
 }
 
+/// Returns words such as "zone a and b", or `None` if the domains are nodes.
+fn describe_zones(domains: &UnusableDomains) -> Option<String> {
+    if domains.are_nodes() {
+        return None;
+    }
+    let kind = domains.topology_key.rsplit('/').next()?;
+    let values = abbreviated_sentence_list(&domains.values, MAX_NAMED);
+    Some(if values.starts_with(kind) { values } else { format!("{kind} {values}") })
+}
+
 pub(crate) fn repair_of_devices(node: &str) -> Remedy {
     let step = format!("restart or repair the device plugin on {node}");
     Remedy { spare_node: Some(node.to_owned()), ..Remedy::repair(step) }
@@ -72,6 +116,10 @@ pub(crate) fn step(constraint: Option<&Constraint>, name: &str) -> String {
             Constraint::Resources(_) | Constraint::HostPort | Constraint::AntiAffinityOfOthers,
         ) => {
             format!("add or free a node that can run {name}")
+        }
+        // A model does not run with fewer accelerators.
+        Some(Constraint::Size(names)) if names.split(' ').any(is_accelerator) => {
+            format!("add a node with enough {names} for {name}")
         }
         Some(Constraint::Size(_)) => {
             format!("lower the requests of {name}, or add a node that is large enough")

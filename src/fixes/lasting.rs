@@ -20,7 +20,7 @@ use crate::gpustack::values::ZONE_LABEL;
 use crate::kubernetes::autoscaling;
 use crate::kubernetes::disruption;
 use crate::kubernetes::health;
-use crate::kubernetes::scheduling::{self, Constraint};
+use crate::kubernetes::scheduling::{self, Constraint, Unplaced};
 use crate::kubernetes::workloads::{self, WorkloadKey, desired_replicas, pod_template};
 use crate::simulation::rollout::Workload;
 
@@ -248,10 +248,16 @@ pub(crate) fn scheduling_step(
     constraint: Option<&Constraint>,
 ) -> String {
     let name = &key.name;
-    let (Some(Constraint::Spread | Constraint::AntiAffinity), Some(recommended)) =
-        (constraint, Recommended::find(context, key))
-    else {
-        return unplaced::step(constraint, name);
+    let recommended = match (constraint, Recommended::find(context, key)) {
+        (Some(Constraint::Spread | Constraint::AntiAffinity), Some(recommended)) => recommended,
+        (Some(Constraint::Spread), None)
+            if let Some(template) = pod_template(context.snapshot, key)
+                && let Some(domains) =
+                    scheduling::unusable_domains(context.snapshot, &template.spec) =>
+        {
+            return unplaced::remedy(&Unplaced::UnusableDomains(domains), name).text;
+        }
+        _ => return unplaced::step(constraint, name),
     };
     if let Some(fix) = recommended::lowering_fix(context, key) {
         return fix.text;

@@ -4,12 +4,11 @@ use crate::cluster::objects::Node;
 use crate::cluster::objects::WorkloadKind;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::action::PlanAction;
-use crate::document::finding::{ObjectRef, Remedy};
+use crate::document::finding::ObjectRef;
 use crate::kubernetes::scheduling;
-use crate::kubernetes::selectors;
-use crate::kubernetes::workloads::{self, WorkloadKey, pod_template};
+use crate::kubernetes::workloads::{WorkloadKey, pod_template};
 
-use super::{Applicability, Cost, Fix, FixContext, FixKind};
+use super::{Applicability, Cost, Fix, FixKind};
 
 /// Parts of the keys of labels that describe a machine, or that a controller sets.
 const MANAGED_LABELS: [&str; 9] = [
@@ -28,8 +27,7 @@ const MANAGED_LABELS: [&str; 9] = [
 const MAX_NODES: usize = 3;
 
 /// Returns a fix for each of a few nodes that only the workload's `nodeSelector` excludes.
-pub(crate) fn candidates(context: FixContext<'_>, key: &WorkloadKey) -> Vec<Fix> {
-    let snapshot = context.snapshot;
+pub(crate) fn candidates(snapshot: &Snapshot, key: &WorkloadKey) -> Vec<Fix> {
     // Another node would get a pod of its own, and take none from the others.
     if key.kind == WorkloadKind::DaemonSet {
         return Vec::new();
@@ -58,31 +56,6 @@ pub(crate) fn candidates(context: FixContext<'_>, key: &WorkloadKey) -> Vec<Fix>
         .filter(|node| node.is_ready() && !node.spec.unschedulable);
     let fixes = usable.filter_map(|node| Some(label(&node.metadata.name, missing_labels(node)?)));
     fixes.take(MAX_NODES).collect()
-}
-
-/// Returns the step for a workload that requires a label which no node has, not even those of its pods.
-pub(crate) fn stale_selector_step(snapshot: &Snapshot, key: &WorkloadKey) -> Option<Remedy> {
-    let (spec, nodes) = (&pod_template(snapshot, key)?.spec, snapshot.nodes.all().ok()?);
-    if nodes.iter().any(|node| selectors::selects_node(spec, node)) {
-        return None;
-    }
-    let own = &workloads::pods_of(snapshot, key)
-        .iter()
-        .find_map(|pod| snapshot.nodes.find("", pod.node()?))?
-        .metadata;
-    let (label, values) = selectors::required_node_labels(spec).find(|(label, values)| {
-        own.labels.get_str(label).is_none_or(|value| !values.is_empty() && !values.contains(&value))
-    })?;
-    let required = if values.is_empty() {
-        label.to_owned()
-    } else {
-        format!("{label}={}", values.join(" or "))
-    };
-    let actual = own.labels.get_str(label).unwrap_or("no such label");
-    Some(Remedy::new(format!(
-        "update the node selector of {}, or restore the label. It requires {required}, but {} now has {actual}",
-        key.name, own.name
-    )))
 }
 
 fn label(node: &str, labels: Vec<String>) -> Fix {

@@ -99,22 +99,25 @@ pub(crate) fn preferably_over_nodes(
     })
 }
 
-/// Returns whether a workload accepts a node that is too small for its pod. Such a node stays a
-/// domain with 0 pods, so `maxSkew: 1` allows only one pod on each other node
-/// (`podtopologyspread/filtering.go`, minMatchNum).
+/// Returns whether a workload accepts a node that is too small for its pod, or for its share of the
+/// pods that its autoscaler may want. With `maxSkew: 1`, each other node takes only one pod more than
+/// that node (`podtopologyspread/filtering.go`, minMatchNum).
 pub(crate) fn has_node_without_room(context: FixContext<'_>, key: &WorkloadKey) -> bool {
     let Some(template) = pod_template(context.snapshot, key) else { return false };
     let (snapshot, spec) = (context.snapshot, &template.spec);
     let constraints = NodeConstraints::from_spec(spec);
     let mut small = scheduling::nodes_too_small(snapshot, spec).into_iter();
     small.any(|node| scheduling::could_ever_run(snapshot, node, &constraints) == Decision::Fits)
+        || find_autoscaler(snapshot, key).is_some_and(|scaler| {
+            scheduling::spread_would_limit(snapshot, spec, scaler.spec.max_replicas)
+        })
 }
 
 fn requires_different_nodes(constraint: &TopologySpreadConstraint) -> bool {
     constraint.topology_key == HOSTNAME_LABEL && constraint.when_unsatisfiable == REQUIRED
 }
 
-fn is_required_over_nodes(context: FixContext<'_>, key: &WorkloadKey) -> bool {
+pub(crate) fn is_required_over_nodes(context: FixContext<'_>, key: &WorkloadKey) -> bool {
     let template = pod_template(context.snapshot, key);
     template.is_some_and(|own| {
         own.spec.topology_spread_constraints.iter().any(requires_different_nodes)

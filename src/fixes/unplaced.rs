@@ -5,18 +5,19 @@ use crate::document::finding::Remedy;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::unplaced;
 use crate::kubernetes::health;
-use crate::kubernetes::scheduling::{Unplaced, UnplacedPod};
+use crate::kubernetes::scheduling::{Constraint, Unplaced, UnplacedPod};
+use crate::kubernetes::workloads::WorkloadKey;
 
-use super::repair;
+use super::{node_label, repair};
 
-/// Returns why a pod of the workload `name` has no node, as a clause, and the repair. Returns `None`
+/// Returns why a pod of the workload has no node, as a clause, and the repair. Returns `None`
 /// if no object is to blame, such as if all nodes are full.
 pub(crate) fn of_event(
     pod: &UnplacedPod<'_, '_>,
-    name: &str,
+    key: &WorkloadKey,
     kubectl: &CommandBuilder,
 ) -> Option<(String, Remedy)> {
-    let snapshot = pod.placement.snapshot();
+    let (snapshot, name) = (pod.placement.snapshot(), &key.name);
     let mut closed = pod.closed_nodes();
     closed.retain(|node| repair::can_return(snapshot, node));
     if let Some(remedy) = repair::return_of_nodes(snapshot, &closed, kubectl) {
@@ -25,7 +26,8 @@ pub(crate) fn of_event(
         return Some((why, remedy));
     }
 
-    match pod.blamed_object()? {
+    let Some(blamed) = pod.blamed_object() else { return label_for(pod, key) };
+    match blamed {
         // The pod ran without that label, and such a taint belongs to a node that comes or goes.
         Unplaced::MissingLabel(_) | Unplaced::Taints { is_permanent: false, .. } => None,
         // The taint may reserve the node for others.
@@ -36,6 +38,18 @@ pub(crate) fn of_event(
         }
         blamed => Some((unplaced::why(&blamed), unplaced::remedy(&blamed, name))),
     }
+}
+
+/// Finds a node that only the pod's `nodeSelector` excludes, if the event leaves it no other.
+fn label_for(pod: &UnplacedPod<'_, '_>, key: &WorkloadKey) -> Option<(String, Remedy)> {
+    if pod.pod.spec.node_selector.is_empty() || pod.constraint() != Some(Constraint::NodeAffinity) {
+        return None;
+    }
+    let mut fixes = node_label::candidates(pod.placement.snapshot(), key).into_iter();
+    let fix = fixes
+        .find(|fix| fix.object.as_ref().is_some_and(|node| pod.fits_with_labels(&node.name)))?;
+    let step = format!("{}, if it supports that. Otherwise add a node", fix.text);
+    Some((Constraint::NodeAffinity.describe("no other node"), Remedy::new(step)))
 }
 
 fn describe_closure(node: &Node) -> String {

@@ -239,8 +239,8 @@ pub(crate) fn describe_recovery(row: &WorkloadRecovery, nodes: &[String]) -> Str
         }
         (Some(seconds), ..) => seconds.format_short(),
         (None, Recovery::Manual, _) => "its node returns, or you act".to_owned(),
-        _ if row.cause.is_permanent() => "never".to_owned(),
         _ if row.new_node.is_some() => "a new node".to_owned(),
+        _ if row.cause.is_permanent() => "never".to_owned(),
         _ if row.cause == RecoveryCause::Operator => return "unknown".to_owned(),
         (.., [node]) if node.len() <= 12 => format!("{node} returns"),
         (.., [_]) => "node returns".to_owned(),

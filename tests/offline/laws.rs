@@ -462,7 +462,13 @@ fn cures(cluster: &Input) -> Result<Vec<String>, Failed> {
         .concat();
         let first = list(&before["risks"]).iter().find(|risk| risk["limit"] != true);
         let first = first.unwrap_or(&Value::Null);
-        if let commands @ [_, ..] = list(&first["cure"]["commands"]) {
+        // `--with` assumes the worst placement, which no preference rules out.
+        let is_preference = |command: &Value| {
+            text(command).contains("ScheduleAnyway") && first["cure"]["kind"] == "manual"
+        };
+        if let commands @ [_, ..] = list(&first["cure"]["commands"])
+            && !commands.iter().any(is_preference)
+        {
             let after = ask(commands)?.document.unwrap_or_default();
             let is_same = |it: &Value| {
                 it["cause"] == first["cause"]

@@ -67,6 +67,13 @@ fn rows() -> Vec<Row> {
             "n2",
             "bring n2 back",
         ),
+        with(
+            "lost-label",
+            web(json!({"spec": {"nodeSelector": {"pool": "gpu"}}})),
+            "n1 no longer has the label pool=gpu",
+            "restore that label on n1",
+        ),
+        with("no-other-device", json!({"nodeFields": {"n2": null}}), "nvidia.com/gpu", "a node"),
         with("room", other(gpu), "enough free nvidia.com/gpu", "a node"),
         with("room-at-volume", zonal, "enough free nvidia.com/gpu", "a node"),
         with("host-port", taken_port, "host port", "a node"),

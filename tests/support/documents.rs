@@ -252,7 +252,7 @@ fn with_risks(mut doc: DrainPreflight) -> DrainPreflight {
             cause: Cause::Other(finding.code),
             blocks: false,
             stops_asked_drain: false,
-            loses_zone: false,
+            loses_pool: false,
             culprits: Vec::new(),
             finding: Box::new(finding.clone()),
         };

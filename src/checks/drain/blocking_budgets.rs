@@ -7,13 +7,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::causes::describe_unproven_template;
+use super::replacements::NoNode;
 use super::{CheckContext, DrainCheck, operators};
 use crate::catalog::operators as operator_catalog;
 use crate::checks::budgets::{self, budget_finding, format_threshold};
 use crate::checks::{grade_by_frequency, join_names, saturating_i64};
 use crate::cluster::objects::{IntOrPercent, Pod, WorkloadKind};
 use crate::document::codes::Code;
-use crate::document::finding::{Advice, Certainty, Finding, Remedy, Severity};
+use crate::document::finding::{Advice, Certainty, Finding, Remedy, RemedyTiming, Severity};
 use crate::document::phrasing::singular_or_plural;
 use crate::fixes::budget::BudgetEdit;
 use crate::fixes::extra_pod::{ExtraPodMethod, can_add_pod};
@@ -248,7 +249,13 @@ impl<'c, 'a> BlockingBudget<'c, 'a> {
     fn remedy(&self, reason: Reason) -> Advice {
         let Self { context, id, never_allows, end, .. } = *self;
         if reason != Reason::TimesOut {
-            return blocking_budget_remedy(context, id, never_allows, end, &self.rejected);
+            let advice = blocking_budget_remedy(context, id, never_allows, end, &self.rejected);
+            return match reason {
+                Reason::ReplacementPending if advice.fix.is_some() => {
+                    self.with_another_node(advice)
+                }
+                _ => advice,
+            };
         }
         let text = if context.drained_by.is_kubectl() {
             "raise --timeout, so that each replacement has time to become Ready".to_owned()
@@ -256,6 +263,28 @@ impl<'c, 'a> BlockingBudget<'c, 'a> {
             format!("drain {} with kubectl first, which waits for each replacement", self.node())
         };
         Remedy::new(text).into()
+    }
+
+    /// Adds the step that gives the Pending replacement a node, to the advice to relax the PDB. It
+    /// replaces that advice if the PDB keeps the last Ready pods.
+    fn with_another_node(&self, mut advice: Advice) -> Advice {
+        let (context, trace) = (self.context, self.context.trace);
+        let mut workloads =
+            self.entry.controllers.iter().map(|id| trace.model.controllers[*id].workload);
+        let no_node = workloads
+            .find(|id| trace.first_pending(*id).is_some())
+            .map(|id| NoNode::find(context, id));
+        let Some(NoNode { step, pinned: false, .. }) = no_node else { return advice };
+
+        let keeps_last_pods =
+            self.end.allowances[self.id].healthy <= saturating_i64(self.rejected.len());
+        // An uncordon is part of the plan already.
+        if keeps_last_pods && !step.changes_cluster() {
+            advice = Remedy { timing: RemedyTiming::First, ..step.clone() }.into();
+        }
+        advice.remedy.alternative = Some(step.text);
+        advice.remedy.spare_node = step.spare_node;
+        advice
     }
 }
 

@@ -391,7 +391,53 @@ fn blame(
         gone: &model.nodes.iter().copied().collect(),
         peers: &workloads::pods_of(context.snapshot, key),
     };
-    unplaced::of_event(&pod, &key.name, context.kubectl)
+    unplaced::of_event(&pod, key, context.kubectl)
+}
+
+/// Why the first Pending replacement of a workload has no node.
+pub(super) struct NoNode {
+    pub rejections: Vec<Rejection>,
+    /// Whether its volume keeps it from the nodes that have room.
+    pub pinned: bool,
+    constraint: Option<Constraint>,
+    /// The reason, if it lies in one object.
+    why: Option<String>,
+    /// The step that gives it another node.
+    pub step: Remedy,
+}
+
+impl NoNode {
+    pub(super) fn find(context: &CheckContext<'_>, index: WorkloadId) -> Self {
+        let trace = context.trace;
+        let (key, first_pending) = (&trace.model.workloads[index].key, trace.first_pending(index));
+        let rejections = first_pending
+            .map(|(end, position)| filter_rejections(trace, end, position))
+            .unwrap_or_default();
+        let occupant =
+            first_pending.and_then(|(end, position)| end.as_occupant(&trace.model, position));
+        let lacks_resources = rejections.iter().any(|rejection| !rejection.insufficient.is_empty());
+        let pinned = rejections.iter().any(Rejection::is_from_volume_plugin)
+            || lacks_resources
+                && !rejections.iter().any(Rejection::is_spread_skew)
+                && occupant.is_some_and(|pod| volumes::excludes_large_nodes(context, &pod));
+        let constraint = if pinned {
+            Some(Constraint::of_pinned(&rejections))
+        } else {
+            Constraint::deciding(&rejections)
+        };
+
+        let blamed = match first_pending {
+            Some((end, position)) if !rejections.is_empty() => blame(context, key, end, position),
+            _ => None,
+        };
+        let (why, step) = blamed.unzip();
+        // The pod ran on the drained node, so a node like that one suits its selector and tolerations.
+        let obstacle = constraint.as_ref().filter(|own| **own > Constraint::NodeAffinity);
+        let step = step.unwrap_or_else(|| {
+            Remedy::new(lasting::scheduling_step(context.fixes(), key, obstacle))
+        });
+        Self { rejections, pinned, constraint, why, step }
+    }
 }
 
 pub(super) fn pending_issue(
@@ -430,22 +476,8 @@ pub(super) fn pending_issue(
     if uncordon_helps && reasons.iter().any(|reason| !reason.nodes.iter().all(drained)) {
         reasons.retain(|reason| !reason.nodes.iter().all(drained));
     }
-    let rejections = first_pending
-        .map(|(end, position)| filter_rejections(trace, end, position))
-        .unwrap_or_default();
+    let NoNode { rejections, pinned, constraint, why, step } = NoNode::find(context, index);
     let mut insufficient = rejections.iter().flat_map(|rejection| &rejection.insufficient);
-    let occupant =
-        first_pending.and_then(|(end, position)| end.as_occupant(&trace.model, position));
-    let lacks_resources = insufficient.clone().next().is_some();
-    let pinned = rejections.iter().any(Rejection::is_from_volume_plugin)
-        || lacks_resources
-            && !rejections.iter().any(Rejection::is_spread_skew)
-            && occupant.is_some_and(|pod| volumes::excludes_large_nodes(context, &pod));
-    let constraint = if pinned {
-        Some(Constraint::of_pinned(&rejections))
-    } else {
-        Constraint::deciding(&rejections)
-    };
     let accelerator = !pinned && insufficient.any(|resource| is_accelerator(resource));
     let nodes = drained_nodes_label(trace);
     let after = losses::ready_range_after_uncordon(trace, index).least;
@@ -467,18 +499,7 @@ pub(super) fn pending_issue(
             context.drained_by.describe_wait_without_return(&context.drained_nodes())
         }
     };
-    // The pod ran on the drained node, so a node like that one suits its selector and tolerations.
-    let obstacle = constraint.as_ref().filter(|own| **own > Constraint::NodeAffinity);
-    let blamed = match first_pending {
-        Some((end, position)) if !rejections.is_empty() => {
-            blame(context, &entry.key, end, position)
-        }
-        _ => None,
-    };
-    let (another_node, spare_node) = match &blamed {
-        Some((_, remedy)) => (remedy.text.clone(), remedy.spare_node.clone()),
-        None => (lasting::scheduling_step(context.fixes(), &entry.key, obstacle), None),
-    };
+    let Remedy { text: another_node, spare_node, .. } = step;
     let mut issue = WorkloadIssue {
         statement: None,
         code: if accelerator {
@@ -509,7 +530,7 @@ pub(super) fn pending_issue(
             .collect(),
         remedy: if pinned {
             let remedy = volumes::volume_remedy(context, entry, best == UncordonRecovery::All);
-            match blamed {
+            match why {
                 Some(_) => Remedy { spare_node, ..remedy.with_alternative(another_node) }.into(),
                 None => remedy.into(),
             }
@@ -526,6 +547,8 @@ pub(super) fn pending_issue(
                 .after_drain()
                 .with_alternative((!retried_periodically).then_some(another_node))
                 .into()
+        } else if why.is_some() {
+            Remedy { spare_node, ..Remedy::new(another_node) }.into()
         } else {
             let scheduler_reason =
                 reasons.first().map(|first| format!(". The scheduler says: {}", first.reason));
@@ -540,7 +563,7 @@ pub(super) fn pending_issue(
         worker_label::explain_worker_anti_affinity(context, index, entry, &mut issue);
     }
     if let (Some(constraint), None) = (constraint, &issue.statement) {
-        let mut why = blamed.map_or_else(|| constraint.describe("no other node"), |(why, _)| why);
+        let mut why = why.unwrap_or_else(|| constraint.describe("no other node"));
         if frequency != Frequency::Always {
             why.insert_str(0, "depending on where the other evicted pods go, ");
         }

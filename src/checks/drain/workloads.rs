@@ -15,7 +15,7 @@ use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::harm::NotTolerated;
 use crate::document::preflight::{WorkloadLoss, name_with_role};
 use crate::document::risk::Cause;
-use crate::fixes::{node_label, recommended};
+use crate::fixes::recommended;
 use crate::gpustack::components::LossImpact;
 use crate::gpustack::{models, serving};
 use crate::kubernetes::workloads::Owner;
@@ -331,11 +331,6 @@ fn issue_to_finding(
             ),
         })
         .with_remedy(issue.remedy);
-    if is_pending(issue.code)
-        && let Some(step) = node_label::stale_selector_step(context.snapshot, &entry.key)
-    {
-        finding = finding.with_remedy(step);
-    }
     finding.node = first_node(context.trace, index);
     if issue.code == Code::ReplacementNotCreated
         && super::outages::waits_for_a_webhook(context, index)

@@ -6,13 +6,13 @@ use crate::cluster::objects::{Pod, PodSpec};
 use crate::document::finding::Remedy;
 use crate::document::node_failure::{RecoveryCause as Cause, WorkloadRecovery};
 use crate::document::risk;
-use crate::fixes::node_label;
 use crate::fixes::{FixContext, lasting, recommended, repair, spread, unplaced};
 use crate::gpustack::models::{self, MODEL_KIND};
-use crate::kubernetes::new_pod;
+use crate::kubernetes::autoscaling::{loses_spot_nodes, spot_label};
 use crate::kubernetes::node_lifecycle::lost_zone;
-use crate::kubernetes::scheduling::{IncomingPod, UnplacedPod};
+use crate::kubernetes::scheduling::{Constraint, IncomingPod, UnplacedPod};
 use crate::kubernetes::workloads::WorkloadKey;
+use crate::kubernetes::{new_pod, selectors};
 use crate::simulation::health::{WorkloadPods, is_starting};
 
 use super::FailureContext;
@@ -50,7 +50,7 @@ pub(super) fn blame(context: &FailureContext<'_>, key: &WorkloadKey) -> Option<(
         gone: &context.failure.nodes,
         peers: &peers,
     };
-    unplaced::of_event(&pod, &key.name, context.kubectl)
+    unplaced::of_event(&pod, key, context.kubectl)
 }
 
 pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery) -> Remedy {
@@ -64,7 +64,7 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
         {
             return wait;
         }
-        Cause::Unschedulable | Cause::VolumePinned
+        Cause::Unschedulable | Cause::VolumePinned | Cause::NodeSelector
             if let Some((_, repair)) = blame(context, &super::severity::key_of(row)) =>
         {
             return repair;
@@ -106,22 +106,10 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
         Cause::Spread if row.lowest == 0 && row.after.least > 0 => {
             format!("run the replicas of {name} on different nodes")
         }
-        Cause::Spread
-            if !spread::may_ignore_tainted_nodes(
-                FixContext::new(context.snapshot, context.install),
-                &super::severity::key_of(row),
-            ) =>
-        {
-            format!("add a spare node for {name}, which runs at most one replica per node")
-        }
-        Cause::Spread => format!("set nodeTaintsPolicy: Honor in the spread constraints of {name}"),
-        Cause::Unschedulable
-            if let Some(step) = node_label::stale_selector_step(
-                context.snapshot,
-                &super::severity::key_of(row),
-            ) =>
-        {
-            return step;
+        Cause::Spread => spread_step(context, &super::severity::key_of(row)),
+        Cause::NodeSelector => format!("correct the node selector or affinity of {name}"),
+        Cause::Unschedulable if loses_spot_nodes(context.snapshot, context.nodes) => {
+            step_without_spot_nodes(context, &super::severity::key_of(row))
         }
         Cause::Unschedulable if let Some(zone) = lost_zone(context.snapshot, context.nodes) => {
             format!("add a node outside zone {zone} that can run {name}")
@@ -170,13 +158,40 @@ pub(super) fn describe_fix(context: &FailureContext<'_>, row: &WorkloadRecovery)
     })
 }
 
+fn spread_step(context: &FailureContext<'_>, key: &WorkloadKey) -> String {
+    let (fixes, name) = (FixContext::new(context.snapshot, context.install), &key.name);
+    if spread::may_ignore_tainted_nodes(fixes, key) {
+        format!("set nodeTaintsPolicy: Honor in the spread constraints of {name}")
+    } else if spread::is_required_over_nodes(fixes, key) {
+        format!("add a spare node for {name}, which runs at most one replica per node")
+    } else {
+        lasting::scheduling_step(fixes, key, Some(&Constraint::Spread))
+    }
+}
+
+/// Another spot node would fail in the same event.
+fn step_without_spot_nodes(context: &FailureContext<'_>, key: &WorkloadKey) -> String {
+    let name = &key.name;
+    let required = lasting::pods_of(context.snapshot, key).find_map(|pod| {
+        let (label, value) = spot_label(context.snapshot.nodes.find("", pod.node()?)?)?;
+        let mut required = selectors::required_node_labels(&pod.spec);
+        required.any(|own| own == (label, vec![value])).then(|| format!("{label}={value}"))
+    });
+    match required {
+        Some(label) => format!(
+            "let {name} prefer {label} instead of requiring it, and keep room for it on other nodes"
+        ),
+        None => format!("add a node that can run {name}, and that is not a spot node"),
+    }
+}
+
 /// Returns the cause of a loss that does not end by itself, if risks distinguish it.
 pub(super) fn cause_of_risk(cause: Cause) -> Option<risk::Cause> {
     Some(match cause {
         Cause::Terminating | Cause::VolumeAttached => risk::Cause::NeedsFencing,
         Cause::VolumePinned => risk::Cause::VolumePinned,
         Cause::Spread => risk::Cause::SpreadCountsFailedNode,
-        Cause::Unschedulable => risk::Cause::NoRoom,
+        Cause::Unschedulable | Cause::NodeSelector => risk::Cause::NoRoom,
         Cause::Webhook => risk::Cause::WebhookDown,
         Cause::WebhookDeadlock => risk::Cause::WebhookDeadlock,
         Cause::ControlPlane => risk::Cause::ControlPlaneLost,

@@ -106,7 +106,7 @@ pub(super) fn explain_waiting<'a>(
     }
     // A higher ordinal that waits for a lower one says nothing about the cause.
     match causes.into_iter().min_by_key(|(cause, _)| *cause == Cause::Terminating) {
-        Some((cause @ (Cause::Unschedulable | Cause::VolumePinned), _))
+        Some((cause @ (Cause::Unschedulable | Cause::VolumePinned | Cause::NodeSelector), _))
             if let Some((why, _)) = super::advice::blame(context, &model.workloads[id].key) =>
         {
             (cause, why)
@@ -303,6 +303,12 @@ fn explain_pending_pod<'a>(
     if incoming.as_ref().is_some_and(|pod| has_volume_on_failed_nodes(context, pod)) {
         return explain(Cause::VolumePinned, "no other node can use its volume");
     }
+    let spec = incoming.as_ref().map(|pod| pod.spec);
+    if let (Some(spec), Ok(nodes)) = (spec, context.snapshot.nodes.all())
+        && !nodes.iter().any(|node| selectors::selects_node(spec, node))
+    {
+        return explain(Cause::NodeSelector, Constraint::NodeAffinity.describe("no node"));
+    }
     let has_tied_volume =
         incoming.as_ref().is_some_and(|pod| !volume_affinities(context, pod).is_empty());
     let decisions = incoming.map(|pod| scheduling::decide_all(&state.placement, &pod));
@@ -317,7 +323,10 @@ fn explain_pending_pod<'a>(
             _ => {}
         }
     }
-    if refusals.iter().any(Rejection::is_spread_skew) {
+    // A domain that can never hold a pod limits the others, also without the failed node.
+    if refusals.iter().any(Rejection::is_spread_skew)
+        && spec.is_none_or(|spec| scheduling::unusable_domains(context.snapshot, spec).is_none())
+    {
         return explain(Cause::Spread, "its spread constraint still counts the failed node");
     }
     let is_pinned = has_tied_volume

@@ -90,6 +90,13 @@ pub(crate) fn spot_label(node: &Node) -> Option<(&'static str, &'static str)> {
     SPOT_LABELS.into_iter().find(|(key, value)| node.metadata.labels.get_str(key) == Some(value))
 }
 
+/// Returns whether a failure of several nodes takes all spot nodes, and no other.
+pub(crate) fn loses_spot_nodes(snapshot: &Snapshot, failed: &[String]) -> bool {
+    let mut nodes = snapshot.nodes.loaded().iter();
+    failed.len() > 1
+        && nodes.all(|node| spot_label(node).is_some() == failed.contains(&node.metadata.name))
+}
+
 /// Returns whether a cloud provider or Karpenter creates and deletes a node's machine.
 pub(crate) fn is_in_managed_pool(node: &Node) -> bool {
     CLOUD_POOLS.iter().chain([&KARPENTER_POOL]).any(|key| node.metadata.labels.contains_key(*key))

@@ -3,19 +3,19 @@
 //! The scheduler's own message counts the nodes for each filter, and names neither the taint nor the
 //! node. So the filters run again, on the nodes that were meant for the pod.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::cluster::ids::NodeId;
-use crate::cluster::objects::{Node, PersistentVolume, Pod, ResourceList, Toleration};
+use crate::cluster::objects::{Node, PersistentVolume, Pod, PodSpec, ResourceList, Toleration};
 use crate::kubernetes::accelerators::is_accelerator;
 use crate::kubernetes::{control_plane, health, selectors};
 
 use super::scores::HOSTNAME;
 use super::{
     Constraint, Decision, IncomingPod, NodeConstraints, NodeSet, Placement, PreparedPod, Rejection,
-    blocking_taint, decide_all, decide_on_node_prepared, external_scheduler_decision,
-    is_rejected_locally, requests,
+    UnusableDomains, blocking_taint, decide_all, decide_on_node_prepared,
+    external_scheduler_decision, is_rejected_locally, requests, unusable_domains,
 };
 
 /// A reason that names the object to change.
@@ -23,6 +23,14 @@ use super::{
 pub(crate) enum Unplaced {
     /// No node has this label. `None` if each label exists, but no node has them all.
     MissingLabel(Option<String>),
+    /// No node suits the pod, and the nodes of its peers have lost this label.
+    LostLabel {
+        label: String,
+        nodes: Vec<String>,
+        /// The value that the first of them has instead.
+        actual: Option<String>,
+    },
+    UnusableDomains(UnusableDomains),
     /// The pod asks for these nodes by name, and they are gone.
     NamedNodes(Vec<String>),
     LostDevices(LostDevices),
@@ -97,6 +105,10 @@ fn deciding_constraint(refusals: &[Refusal]) -> Option<Constraint> {
         }
     }
     Constraint::deciding(&distinct)
+}
+
+fn describe_label(key: &str, values: &[&str]) -> String {
+    if values.is_empty() { key.to_owned() } else { format!("{key}={}", values.join(" or ")) }
 }
 
 pub(crate) fn offers_accelerators(node: &Node) -> bool {
@@ -181,6 +193,8 @@ impl<'q> UnplacedPod<'q, '_> {
         let constraint = deciding_constraint(&refusals)?;
         let blamed = match constraint {
             Constraint::Taints => self.taints(&refusals),
+            Constraint::Spread => unusable_domains(self.placement.snapshot(), self.pod.spec)
+                .map(Unplaced::UnusableDomains),
             // An idle accelerator behind a taint is nearer than a new one.
             Constraint::Size(_) | Constraint::Resources(_) if !devices.is_empty() => {
                 let is_permanent =
@@ -205,16 +219,46 @@ impl<'q> UnplacedPod<'q, '_> {
             let names = gone.iter().map(|id| self.placement.node(*id).name().to_owned());
             return Some(Unplaced::NamedNodes(names.collect()));
         }
+        if let Some(lost) = self.lost_label() {
+            return Some(lost);
+        }
         let is_absent = |(key, values): &(&str, Vec<&str>)| {
             let nodes = self.placement.nodes();
             let mut found = nodes.filter_map(|state| state.node().metadata.labels.get_str(key));
             !found.any(|value| values.is_empty() || values.contains(&value))
         };
-        let label = required.find(is_absent).map(|(key, values)| match values.as_slice() {
-            [] => key.to_owned(),
-            values => format!("{key}={}", values.join(" or ")),
-        });
+        let label = required.find(is_absent).map(|(key, values)| describe_label(key, &values));
         Some(Unplaced::MissingLabel(label))
+    }
+
+    /// Finds a label that the pod requires, and that the nodes of its peers had when they took them.
+    fn lost_label(&self) -> Option<Unplaced> {
+        selectors::required_node_labels(self.pod.spec).find_map(|required| {
+            let (key, values) = &required;
+            let lacks_label = |node: &&Node| {
+                let value = node.metadata.labels.get_str(key);
+                value.is_none_or(|value| !values.is_empty() && !values.contains(&value))
+            };
+            let hosts: BTreeMap<&String, &Node> = (self.peers.iter())
+                .filter(|peer| {
+                    selectors::required_node_labels(&peer.spec).any(|own| own == required)
+                })
+                .filter_map(|peer| self.placement.snapshot().nodes.find("", peer.node()?))
+                .filter(lacks_label)
+                .map(|node| (&node.metadata.name, node))
+                .collect();
+            let actual = hosts.values().next()?.metadata.labels.get_str(key).map(str::to_owned);
+            let nodes = hosts.into_keys().cloned().collect();
+            Some(Unplaced::LostLabel { label: describe_label(key, values), nodes, actual })
+        })
+    }
+
+    /// Returns whether a node would take the pod if it had the labels of its `nodeSelector`.
+    pub(crate) fn fits_with_labels(&self, node: &str) -> bool {
+        let spec = PodSpec { node_selector: Default::default(), ..self.pod.spec.clone() };
+        let unselective = PreparedPod::new(&IncomingPod { spec: &spec, ..self.pod });
+        let node = self.placement.node_id(node).filter(|id| !self.gone.contains(*id));
+        node.is_some_and(|id| !self.is_refused(&unselective, id))
     }
 
     pub(crate) fn bound_volumes(&self) -> impl Iterator<Item = (&str, &'q PersistentVolume)> {

@@ -120,7 +120,9 @@ pub use self::volume_limits::{csi_driver, pod_csi_drivers};
 pub(crate) use self::volumes::class_of_new_claim;
 pub use self::volumes::{SingleAttachVolume, single_attach_volume, unread_storage_lists};
 pub(crate) use resources_fit::{Demand, has_room, is_too_small, nodes_too_small};
-pub(crate) use suitable::{small_for_good, suitable_nodes};
+pub(crate) use suitable::{
+    UnusableDomains, small_for_good, spread_would_limit, suitable_nodes, unusable_domains,
+};
 
 /// The result of the scheduler's filters for one pod and node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -311,12 +311,22 @@ pub(super) fn is_provided_by_class(classes: &[DeviceClass], resource: &str) -> b
 
 /// Returns whether a node has less of a resource than a pod requests.
 pub(crate) fn is_too_small(node: &Node, spec: &PodSpec) -> bool {
+    matches!(capacity_for(node, spec), Some((0, _)))
+}
+
+/// Returns how many such pods an empty node holds, and the resource that limits them. Returns `None`
+/// if the pod requests nothing, or if the node's size is unknown.
+pub(super) fn capacity_for(node: &Node, spec: &PodSpec) -> Option<(i128, String)> {
     let allocatable = parse_allocatable(&node.status.allocatable);
-    let lacks = |(name, amount): &(String, i64)| {
-        let has = amount_of(&allocatable, name);
-        is_checked_resource(name) && has.is_some_and(|has| has < i128::from(*amount))
-    };
-    !allocatable.is_empty() && requests(spec).iter().any(lacks)
+    if allocatable.is_empty() {
+        return None;
+    }
+    let mut wanted = requests(spec);
+    wanted.retain(|(name, amount)| *amount > 0 && is_checked_resource(name));
+    let counts = wanted.into_iter().filter_map(|(name, amount)| {
+        Some((amount_of(&allocatable, &name)?.max(0) / i128::from(amount), name))
+    });
+    counts.min()
 }
 
 /// The requests of some pods, added up.

@@ -8,6 +8,8 @@ use crate::document::risk::{Cause, ChosenFix, Cure, CureKind, Risk};
 use crate::fixes::lasting;
 use crate::fixes::{Applicability, Fix, FixContext, FixKind};
 use crate::kubernetes::node_lifecycle::zone_key;
+use crate::kubernetes::scheduling::unusable_domains;
+use crate::kubernetes::workloads::pod_template;
 use crate::remediation::risks::steps::Recovery;
 use crate::remediation::risks::text::Occasion;
 use crate::remediation::risks::{self, Hazard, Part, Prover, steps};
@@ -182,7 +184,7 @@ fn candidates(context: FixContext<'_>, hazard: &Hazard, stage: Stage) -> Vec<Can
 
 /// Returns a copy of the node that a workload cannot leave.
 fn new_node(context: FixContext<'_>, hazard: &Hazard) -> Option<Candidate> {
-    if hazard.lead().loses_zone || hazard.has_broken_spare_node() {
+    if hazard.lead().loses_pool || hazard.has_broken_spare_node() {
         return None;
     }
     let name = hazard.lead().node.as_ref();
@@ -191,6 +193,12 @@ fn new_node(context: FixContext<'_>, hazard: &Hazard) -> Option<Candidate> {
     let is_tied = |it: &Problem| it.finding.cause == Some(Cause::VolumePinned);
     let node =
         context.snapshot.nodes.find("", name).filter(|_| !hazard.problems.iter().any(is_tied))?;
+    // The zone that a spread counts in vain needs the node.
+    let unusable = pod_template(context.snapshot, &hazard.key())
+        .and_then(|template| unusable_domains(context.snapshot, &template.spec));
+    if unusable.is_some_and(|domains| !domains.are_nodes()) {
+        return None;
+    }
     let zone = zone_key(node).1;
     let place = match zone {
         "" => String::new(),

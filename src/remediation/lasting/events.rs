@@ -14,6 +14,7 @@ use crate::document::coverage::Unsettled;
 use crate::document::finding::{Finding, ObjectRef};
 use crate::document::harm::HarmClass;
 use crate::document::outcome::BLOCKING_CODES;
+use crate::document::risk::Cause;
 use crate::gpustack::install::{self, Install, Installations};
 use crate::kubernetes::workloads::WorkloadKey;
 use crate::remediation::risks::causes::{self, EventInfo};
@@ -195,7 +196,15 @@ pub(crate) fn problems(snapshot: &Snapshot, event: &Event, findings: Vec<Finding
         Event::View => (&[][..], None),
     };
     let on_node = findings.into_iter().map(|it| Finding { node: event.node().cloned(), ..it });
-    causes::problems(snapshot, EventInfo { kind: event.kind(), nodes, restarted }, on_node)
+    let mut problems =
+        causes::problems(snapshot, EventInfo { kind: event.kind(), nodes, restarted }, on_node);
+    // Such a PDB is right to wait for a replacement, which needs another node.
+    for problem in &mut problems {
+        if problem.cause == Cause::BlockingBudget && problem.finding.remedy.alternative.is_some() {
+            problem.cause = Cause::NoRoom;
+        }
+    }
+    problems
 }
 
 /// Returns whether an outage needs a person, or loses data that matters.

@@ -13,6 +13,7 @@ use crate::document::harm::HarmClass;
 use crate::document::risk::Cause;
 use crate::fixes::{Blocker, FixContext, exemption, lasting};
 use crate::gpustack::serving::{self, ServingComponent};
+use crate::kubernetes::autoscaling::loses_spot_nodes;
 use crate::kubernetes::health;
 use crate::kubernetes::node_lifecycle::lost_zone;
 use crate::kubernetes::selectors;
@@ -118,8 +119,9 @@ pub(crate) fn problem(snapshot: &Snapshot, event: EventInfo<'_>, mut finding: Fi
         cause: own_cause(&finding).unwrap_or(Cause::Other(finding.code)),
         blocks: finding.code == Code::RolloutStalls,
         stops_asked_drain: false,
-        loses_zone: event.kind == EventKind::NodeFailure
-            && lost_zone(snapshot, event.nodes).is_some(),
+        loses_pool: event.kind == EventKind::NodeFailure
+            && (lost_zone(snapshot, event.nodes).is_some()
+                || loses_spot_nodes(snapshot, event.nodes)),
         culprits: Vec::new(),
         finding: Box::new(finding),
     }

@@ -72,14 +72,14 @@ pub(crate) fn candidates(context: FixContext<'_>, hazard: &Hazard) -> Vec<Fix> {
         Cause::Other(Code::HostPortCollision) => {
             lasting::for_host_port(context, &key).into_iter().collect()
         }
-        // No setting helps a pod that no node of another zone can take.
-        Cause::NoRoom if lead.loses_zone => node_label::candidates(context, &key),
+        // No setting helps a pod that no node outside the lost zone or pool can take.
+        Cause::NoRoom if lead.loses_pool => node_label::candidates(context.snapshot, &key),
         Cause::NoRoom => {
             let uncordon = lasting::uncordon_for(context, &key, lead.node.as_deref());
             let mut fixes: Vec<Fix> =
                 uncordon.into_iter().chain(recommended::whole_fix(context, &key)).collect();
             if !hazard.has_broken_spare_node() {
-                fixes.extend(node_label::candidates(context, &key));
+                fixes.extend(node_label::candidates(context.snapshot, &key));
             }
             fixes
         }

@@ -19,7 +19,7 @@ cases:
     exit: 1
     findings: [{replacement-pending: at-risk}]
     document:
-      /findings/0/remedy/text: update the node selector of plain, or restore the label. It requires none=here, but n4 now has no such label
+      /findings/0/remedy/text: correct the node selector or affinity of plain, or restore that label on n2 and n4
   the fix is the uncordon if the replacement fits only on the drained node:
     {ask: [n5], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], document: {/findings/0/remedy/command: kubectl uncordon n5}}
   a gated replacement is unsafe if it fits on no node, and at-risk otherwise:
