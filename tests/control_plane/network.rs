@@ -35,6 +35,9 @@ pub fn run_isolated(environment: &[(&str, &Path)]) -> Result<(Outcome, String), 
     // The Go programs are short-lived, and far outnumber the cores. Garbage collection and threads
     // that look for work would take much of their CPU time.
     command.envs([("GOGC", "400"), ("GOMAXPROCS", "1")]);
+    // A third of kubectl's time goes to its English translations and to post-quantum keys. This
+    // translation is the shortest: it has seven lines of help.
+    command.envs([("LC_MESSAGES", "zh_TW.UTF-8"), ("GODEBUG", "tlsmlkem=0,tlssecpmlkem=0")]);
     for proxy in [
         "HTTP_PROXY",
         "HTTPS_PROXY",
