@@ -41,7 +41,7 @@ pub(crate) fn small_for_good<'a>(snapshot: &'a Snapshot, spec: &PodSpec) -> BTre
 pub(crate) struct UnusableDomains {
     pub topology_key: String,
     pub values: Vec<String>,
-    /// What one of their nodes lacks.
+    /// The resource that a node of the first domain has too little of.
     pub resource: String,
 }
 

@@ -127,7 +127,7 @@ pub(crate) fn advise<'p>(
 /// Sorts problems so that the one that names the cause comes first, and then the worst.
 fn sort_problems(problems: &mut [Problem]) {
     let has_other_unsafe =
-        problems.iter().any(|it| it.code != Code::PdbBlocksDrain && it.is_unsafe());
+        problems.iter().any(|problem| problem.code != Code::PdbBlocksDrain && problem.is_unsafe());
     problems.sort_by_cached_key(|it| {
         let names_cause = match it.cause {
             Cause::ControlPlaneLost => it.object.kind == "Node",
