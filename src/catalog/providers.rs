@@ -116,11 +116,9 @@ pub(crate) const POD_DELETION_SETTING: &str = "node-down-pod-deletion-policy";
 pub(crate) const DELETE_BOTH: &str = "delete-both-statefulset-and-deployment-pod";
 
 pub(crate) fn has_longhorn_volume(snapshot: &Snapshot, pod: &Pod) -> bool {
-    let claims = pod
-        .spec
-        .claim_names()
-        .filter_map(|name| snapshot.claims.find(&pod.metadata.namespace, name));
-    let mut volumes = claims.filter_map(|claim| snapshot.volumes.find("", &claim.spec.volume_name));
+    let claims = pod.spec.claim_names();
+    let mut volumes =
+        claims.filter_map(|name| snapshot.bound_volume(&pod.metadata.namespace, name));
     volumes.any(|volume| longhorn_volume(volume).is_some())
 }
 
@@ -324,10 +322,9 @@ impl ProviderIndex {
 pub(crate) fn users_of_unread_volumes(snapshot: &Snapshot) -> impl Iterator<Item = &Pod> {
     let pods = snapshot.volumes.all().err().into_iter().flat_map(|_| snapshot.pods.loaded().iter());
     pods.filter(|pod| health::has_worked(pod)).filter(|pod| {
-        pod.spec.claim_names().any(|claim| {
-            let claim = snapshot.claims.find(&pod.metadata.namespace, claim);
-            claim.and_then(|claim| snapshot.volumes.find("", &claim.spec.volume_name)).is_none()
-        })
+        pod.spec
+            .claim_names()
+            .any(|claim| snapshot.bound_volume(&pod.metadata.namespace, claim).is_none())
     })
 }
 

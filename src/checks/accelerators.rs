@@ -299,7 +299,7 @@ fn describe_rejection_despite_room(
     let nodes = row.replacement.reasons.iter().flat_map(|reason| &reason.nodes);
     nodes.filter(|name| **name != row.node).find_map(|name| {
         let rejection = rejection_despite_room(&baseline.placement, name, pod, requested)?;
-        let why = match Constraint::deciding(std::slice::from_ref(&rejection)) {
+        let why = match Constraint::of(&rejection) {
             Some(constraint) => constraint.describe("no such node"),
             None => format!("the scheduler rejects that node: {}", rejection.message),
         };

@@ -13,7 +13,7 @@ use super::dry_run_results::DryRunResults;
 use super::input_error::InputError;
 use super::kinds::Kind;
 use super::listings::Listings;
-use super::objects::{Node, Pod};
+use super::objects::{Node, PersistentVolume, Pod};
 use crate::cluster::sync_records::SyncRecords;
 
 /// The origin of a snapshot's objects.
@@ -189,6 +189,11 @@ impl Snapshot {
         });
         let outcomes = kinds.flat_map(|kind| self.objects.coverage(*kind));
         outcomes.filter_map(|(_, outcome)| outcome.as_ref().err())
+    }
+
+    /// Returns the volume to which a claim is bound, if both were read.
+    pub(crate) fn bound_volume(&self, namespace: &str, claim: &str) -> Option<&PersistentVolume> {
+        self.volumes.find("", &self.claims.find(namespace, claim)?.spec.volume_name)
     }
 
     /// Returns whether the pod is Running and not terminating, on a node with a responsive kubelet.

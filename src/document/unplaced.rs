@@ -1,7 +1,9 @@
 //! Words the object that keeps a pod off every node, and its repair. Every command uses these words.
 
 use crate::kubernetes::accelerators::is_accelerator;
-use crate::kubernetes::scheduling::{Constraint, LostDevices, Unplaced, UnusableDomains};
+use crate::kubernetes::scheduling::{
+    Constraint, LostDevices, Unplaced, UnusableDomains, describe_resources,
+};
 use crate::kubernetes::taints::{self, Temporary};
 
 use super::finding::Remedy;
@@ -118,14 +120,17 @@ pub(crate) fn step(constraint: Option<&Constraint>, name: &str) -> String {
             format!("add or free a node that can run {name}")
         }
         // A model does not run with fewer accelerators.
-        Some(Constraint::Size(names)) if names.split(' ').any(is_accelerator) => {
-            format!("add a node with enough {names} for {name}")
+        Some(Constraint::Size(names)) if names.iter().any(|name| is_accelerator(name)) => {
+            format!("add a node with enough {} for {name}", describe_resources(names))
         }
         Some(Constraint::Size(_)) => {
             format!("lower the requests of {name}, or add a node that is large enough")
         }
-        Some(Constraint::ResourcesAtVolume(_)) => {
-            format!("add or free a node that can use the volume of {name}, such as one in its zone")
+        Some(Constraint::ResourcesAtVolume(names, Some(zone))) => {
+            format!("free or add a node with enough {} in zone {zone}", describe_resources(names))
+        }
+        Some(Constraint::ResourcesAtVolume(_, None)) => {
+            format!("add or free a node that can use the volume of {name}")
         }
         Some(Constraint::Volume) => format!("give {name} a volume that an available node can use"),
         Some(Constraint::Spread) => {
@@ -163,6 +168,22 @@ mod tests {
             step("karpenter.sh/unregistered"),
             "find out why that temporary taint stays on n2"
         );
+    }
+
+    #[test]
+    fn a_zone_is_called_a_zone_only_once() {
+        let describe = |key: &str, values: &[&str]| {
+            let values = values.iter().map(|value| (*value).to_owned()).collect();
+            describe_zones(&UnusableDomains {
+                topology_key: key.to_owned(),
+                values,
+                resource: "cpu".to_owned(),
+            })
+        };
+        let zone = "topology.kubernetes.io/zone";
+        assert_eq!(describe(zone, &["a", "b"]).as_deref(), Some("zone a and b"));
+        assert_eq!(describe(zone, &["zone-a"]).as_deref(), Some("zone-a"));
+        assert_eq!(describe("kubernetes.io/hostname", &["n1"]), None);
     }
 
     #[test]

@@ -17,11 +17,10 @@ use crate::document::kubectl::CommandBuilder;
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_sentence_list, describe_nodes, singular_or_plural,
 };
-use crate::gpustack::values::HOSTNAME_LABEL;
 use crate::kubernetes::readiness::NeverReady;
 use crate::kubernetes::scheduling::{self, Decision, NodeConstraints};
 use crate::kubernetes::workloads::WorkloadKey;
-use crate::kubernetes::{health, selectors};
+use crate::kubernetes::{health, volume_topology};
 use crate::simulation::quota_needs::{self, Demand, QuotaNeed};
 use std::collections::BTreeMap;
 
@@ -80,16 +79,10 @@ pub(crate) fn cost_of_deleting(snapshot: &Snapshot, name: &str) -> String {
     let Some(node) = snapshot.nodes.find("", name) else { return String::new() };
     let mut claims = Vec::new();
     for claim in snapshot.claims.loaded() {
-        let volume = snapshot.volumes.find("", &claim.spec.volume_name);
-        let Some(required) = volume.and_then(|volume| volume.spec.node_affinity.required.as_ref())
-        else {
-            continue;
-        };
-        let mut rules =
-            required.node_selector_terms.iter().flat_map(|term| &term.match_expressions);
-        // A driver for local disks has a key of its own, whose value is the node's name.
-        let is_local = rules.any(|rule| rule.key == HOSTNAME_LABEL || rule.values == [name]);
-        if is_local && selectors::matches_node_labels(required, "", &node.metadata.labels) {
+        if let Some(volume) = snapshot.volumes.find("", &claim.spec.volume_name)
+            && volume_topology::is_local_to(volume, std::slice::from_ref(&node.metadata.name))
+            && volume_topology::is_accessible(volume, node)
+        {
             claims.push(format!("{}/{}", claim.metadata.namespace, claim.metadata.name));
         }
     }

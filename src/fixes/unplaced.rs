@@ -5,7 +5,7 @@ use crate::document::finding::Remedy;
 use crate::document::kubectl::CommandBuilder;
 use crate::document::unplaced;
 use crate::kubernetes::health;
-use crate::kubernetes::scheduling::{Constraint, Unplaced, UnplacedPod};
+use crate::kubernetes::scheduling::{Constraint, Diagnosis, Unplaced, UnplacedPod};
 use crate::kubernetes::workloads::WorkloadKey;
 
 use super::{node_label, repair};
@@ -26,7 +26,19 @@ pub(crate) fn of_event(
         return Some((why, remedy));
     }
 
-    let Some(blamed) = pod.blamed_object() else { return label_for(pod, key) };
+    let blamed = match pod.diagnose() {
+        Some((Diagnosis::Object(blamed), _)) => blamed,
+        Some((
+            Diagnosis::Rule {
+                constraint: full @ Constraint::ResourcesAtVolume(_, Some(_)), ..
+            },
+            _,
+        )) => {
+            let step = unplaced::step(Some(&full), name);
+            return Some((full.describe("no other node"), Remedy::new(step)));
+        }
+        _ => return label_for(pod, key),
+    };
     match blamed {
         // The pod ran without that label, and such a taint belongs to a node that comes or goes.
         Unplaced::MissingLabel(_) | Unplaced::Taints { is_permanent: false, .. } => None,
@@ -42,7 +54,11 @@ pub(crate) fn of_event(
 
 /// Finds a node that only the pod's `nodeSelector` excludes, if the event leaves it no other.
 fn label_for(pod: &UnplacedPod<'_, '_>, key: &WorkloadKey) -> Option<(String, Remedy)> {
-    if pod.pod.spec.node_selector.is_empty() || pod.constraint() != Some(Constraint::NodeAffinity) {
+    if pod.pod.spec.node_selector.is_empty() {
+        return None;
+    }
+    let refusals = pod.refusals();
+    if refusals.is_open || pod.constraint(&refusals) != Some(Constraint::NodeAffinity) {
         return None;
     }
     let mut fixes = node_label::candidates(pod.placement.snapshot(), key).into_iter();

@@ -61,5 +61,6 @@ pub(crate) mod taints;
 #[cfg(test)]
 pub(crate) mod testing;
 pub(crate) mod versions;
+pub(crate) mod volume_topology;
 pub(crate) mod webhook_failures;
 pub mod workloads;

@@ -125,8 +125,15 @@ fn unready(kind: PluginKind, plugin: &Pod) -> PluginOutage {
 
 fn csi_drivers<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> impl Iterator<Item = &'a str> {
     let claimed = pod.spec.claim_names().filter_map(|claim| {
-        let claim = snapshot.claims.find(&pod.metadata.namespace, claim)?;
-        Some(snapshot.volumes.find("", &claim.spec.volume_name)?.spec.csi.as_ref()?.driver.as_str())
+        Some(
+            snapshot
+                .bound_volume(&pod.metadata.namespace, claim)?
+                .spec
+                .csi
+                .as_ref()?
+                .driver
+                .as_str(),
+        )
     });
     claimed.chain(
         pod.spec.volumes.iter().filter_map(|volume| Some(volume.csi.as_ref()?.driver.as_str())),

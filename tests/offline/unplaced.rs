@@ -75,7 +75,7 @@ fn rows() -> Vec<Row> {
         ),
         with("no-other-device", json!({"nodeFields": {"n2": null}}), "nvidia.com/gpu", "a node"),
         with("room", other(gpu), "enough free nvidia.com/gpu", "a node"),
-        with("room-at-volume", zonal, "enough free nvidia.com/gpu", "a node"),
+        with("room-at-volume", zonal, "its volume in zone a", "in zone a"),
         with("host-port", taken_port, "host port", "a node"),
         with("anti-affinity", avoided, "anti-affinity", "add a node"),
     ]

@@ -16,9 +16,9 @@ use crate::fixes::{lasting, repair, unplaced};
 use crate::kubernetes::accelerators::is_accelerator;
 use crate::kubernetes::health;
 use crate::kubernetes::node_defects;
-use crate::kubernetes::scheduling::{Constraint, NodeSet, Rejection, UnplacedPod};
+use crate::kubernetes::scheduling::{Constraint, NodeSet, Refusals, Rejection, UnplacedPod};
 use crate::kubernetes::workloads::{self, Owner, WorkloadKey, stateful_set};
-use crate::simulation::eviction::ids::{ControllerId, ReplacementId, WorkloadId};
+use crate::simulation::eviction::ids::{ControllerId, WorkloadId};
 use crate::simulation::eviction::model::{Controller, Workload};
 use crate::simulation::eviction::state::{
     ReplacementStage, RetryState, RunState, SimulatedPod, TerminationGrace,
@@ -29,7 +29,7 @@ use crate::simulation::frequency::Frequency;
 
 use super::issue::WorkloadIssue;
 use super::unavailable_webhooks::UnavailableWebhooks;
-use super::unschedulable::{filter_rejections, pending_reasons};
+use super::unschedulable::{is_rejected_by_filters, pending_reasons};
 use super::{CheckContext, losses, remaining, volumes, worker_label};
 
 /// Describes a replacement that is scheduled on a node where it cannot run, or not for long.
@@ -377,26 +377,9 @@ fn why_may_stay_pending<'a>(trace: &Trace<'a>, end: &FinalState<'a>) -> String {
     }
 }
 
-/// Returns why another node does not take a Pending replacement, and the step that changes that.
-fn blame(
-    context: &CheckContext<'_>,
-    key: &WorkloadKey,
-    end: &RunState<'_>,
-    position: ReplacementId,
-) -> Option<(String, Remedy)> {
-    let model = &context.trace.model;
-    let pod = UnplacedPod {
-        placement: &end.placement,
-        pod: end.as_incoming(model, position)?,
-        gone: &model.nodes.iter().copied().collect(),
-        peers: &workloads::pods_of(context.snapshot, key),
-    };
-    unplaced::of_event(&pod, key, context.kubectl)
-}
-
 /// Why the first Pending replacement of a workload has no node.
 pub(super) struct NoNode {
-    pub rejections: Vec<Rejection>,
+    refusals: Refusals,
     /// Whether its volume keeps it from the nodes that have room.
     pub pinned: bool,
     constraint: Option<Constraint>,
@@ -409,34 +392,30 @@ pub(super) struct NoNode {
 impl NoNode {
     pub(super) fn find(context: &CheckContext<'_>, index: WorkloadId) -> Self {
         let trace = context.trace;
-        let (key, first_pending) = (&trace.model.workloads[index].key, trace.first_pending(index));
-        let rejections = first_pending
-            .map(|(end, position)| filter_rejections(trace, end, position))
-            .unwrap_or_default();
-        let occupant =
-            first_pending.and_then(|(end, position)| end.as_occupant(&trace.model, position));
-        let lacks_resources = rejections.iter().any(|rejection| !rejection.insufficient.is_empty());
-        let pinned = rejections.iter().any(Rejection::is_from_volume_plugin)
-            || lacks_resources
-                && !rejections.iter().any(Rejection::is_spread_skew)
-                && occupant.is_some_and(|pod| volumes::excludes_large_nodes(context, &pod));
-        let constraint = if pinned {
-            Some(Constraint::of_pinned(&rejections))
-        } else {
-            Constraint::deciding(&rejections)
-        };
+        let (model, key) = (&trace.model, &trace.model.workloads[index].key);
+        let (gone, peers) =
+            (model.nodes.iter().copied().collect(), workloads::pods_of(context.snapshot, key));
+        let (mut refusals, mut pinned, mut constraint, mut blamed) = Default::default();
+        if let Some((end, position)) = trace.first_pending(index)
+            && is_rejected_by_filters(trace, end, position)
+            && let Some(pod) = end.as_incoming(model, position)
+        {
+            let pod = UnplacedPod { placement: &end.placement, pod, gone: &gone, peers: &peers };
+            refusals = pod.refusals();
+            constraint = pod.constraint(&refusals);
+            pinned = refusals.reasons().any(Rejection::is_from_volume_plugin)
+                || matches!(constraint, Some(Constraint::ResourcesAtVolume(..)))
+                    && volumes::excludes_large_nodes(context, &pod);
+            blamed = unplaced::of_event(&pod, key, context.kubectl);
+        }
 
-        let blamed = match first_pending {
-            Some((end, position)) if !rejections.is_empty() => blame(context, key, end, position),
-            _ => None,
-        };
         let (why, step) = blamed.unzip();
         // The pod ran on the drained node, so a node like that one suits its selector and tolerations.
         let obstacle = constraint.as_ref().filter(|own| **own > Constraint::NodeAffinity);
         let step = step.unwrap_or_else(|| {
             Remedy::new(lasting::scheduling_step(context.fixes(), key, obstacle))
         });
-        Self { rejections, pinned, constraint, why, step }
+        Self { refusals, pinned, constraint, why, step }
     }
 }
 
@@ -476,8 +455,8 @@ pub(super) fn pending_issue(
     if uncordon_helps && reasons.iter().any(|reason| !reason.nodes.iter().all(drained)) {
         reasons.retain(|reason| !reason.nodes.iter().all(drained));
     }
-    let NoNode { rejections, pinned, constraint, why, step } = NoNode::find(context, index);
-    let mut insufficient = rejections.iter().flat_map(|rejection| &rejection.insufficient);
+    let NoNode { refusals, pinned, constraint, why, step } = NoNode::find(context, index);
+    let mut insufficient = refusals.reasons().flat_map(|rejection| &rejection.insufficient);
     let accelerator = !pinned && insufficient.any(|resource| is_accelerator(resource));
     let nodes = drained_nodes_label(trace);
     let after = losses::ready_range_after_uncordon(trace, index).least;
@@ -559,7 +538,7 @@ pub(super) fn pending_issue(
             .into()
         },
     };
-    if rejections.iter().any(Rejection::is_existing_anti_affinity) {
+    if refusals.reasons().any(Rejection::is_existing_anti_affinity) {
         worker_label::explain_worker_anti_affinity(context, index, entry, &mut issue);
     }
     if let (Some(constraint), None) = (constraint, &issue.statement) {

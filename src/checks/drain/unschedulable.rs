@@ -5,38 +5,22 @@ use std::collections::BTreeMap;
 
 use crate::checks::join_names;
 use crate::document::preflight::NodeReason;
-use crate::kubernetes::scheduling::{self, Decision, Rejection};
+use crate::kubernetes::scheduling::{self, Decision};
 use crate::simulation::eviction::ids::ReplacementId;
 use crate::simulation::eviction::state::{ReplacementStage, RetryState, RunState};
 use crate::simulation::eviction::trace::{FinalState, Trace};
 
-/// Returns the scheduler filters' rejections of a Pending replacement. The list is empty if
-/// something other than the filters keeps it Pending.
-pub(super) fn filter_rejections(
+/// Returns whether the scheduler's filters keep a replacement Pending, and nothing else.
+pub(super) fn is_rejected_by_filters(
     trace: &Trace<'_>,
     end: &RunState<'_>,
     index: ReplacementId,
-) -> Vec<Rejection> {
+) -> bool {
     let replacement = &end.replacements[index];
-    let Some(incoming) = end.as_incoming(&trace.model, index) else {
-        return Vec::new();
-    };
-    if replacement.progress != ReplacementStage::Pending
-        || replacement.retry == RetryState::Periodic
-        || !end.admits(
-            &trace.model,
-            &trace.model.controllers[replacement.controller].start_requests.binding,
-        )
-    {
-        return Vec::new();
-    }
-    let decisions = scheduling::decide_all(&end.placement, &incoming).into_keys();
-    decisions
-        .filter_map(|decision| match decision {
-            Decision::Refused(refusal) => Some(refusal),
-            _ => None,
-        })
-        .collect()
+    let binding = &trace.model.controllers[replacement.controller].start_requests.binding;
+    replacement.progress == ReplacementStage::Pending
+        && replacement.retry != RetryState::Periodic
+        && end.admits(&trace.model, binding)
 }
 
 /// Cache, keyed by final state, of the reasons why replacements stay Pending after the uncordon.

@@ -11,8 +11,8 @@ use crate::document::codes::Code;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::fixes::repair;
 use crate::kubernetes::health;
-use crate::kubernetes::scheduling::{self, Occupant};
-use crate::kubernetes::selectors;
+use crate::kubernetes::scheduling::{self, Occupant, UnplacedPod};
+use crate::kubernetes::volume_topology::is_accessible;
 use crate::simulation::eviction::ids::CandidateId;
 use crate::simulation::eviction::model::{Candidate, Workload};
 use crate::simulation::eviction::state::ReplacementStage;
@@ -28,49 +28,22 @@ const ZONE_LABELS: [&str; 2] =
 
 /// Describes the pod's PVCs and their bound volumes, as evidence.
 pub(crate) fn volume_evidence(snapshot: &Snapshot, pod: &Occupant<'_>) -> Vec<String> {
-    let sources =
-        pod.spec.volumes.iter().filter_map(|volume| volume.persistent_volume_claim.as_ref());
-    sources
-        .filter_map(|source| {
-            let claim = snapshot.claims.find(pod.namespace, &source.claim_name)?;
-            let volume = snapshot.volumes.find("", &claim.spec.volume_name)?;
-            Some(format!(
-                "claim {} is bound to volume {}{}",
-                source.claim_name,
-                volume.metadata.name,
-                describe_topology(volume)
-            ))
-        })
-        .collect()
+    let describe = |claim| {
+        let volume = snapshot.bound_volume(pod.namespace, claim)?;
+        let (name, topology) = (&volume.metadata.name, describe_topology(volume));
+        Some(format!("claim {claim} is bound to volume {name}{topology}"))
+    };
+    pod.spec.claim_names().filter_map(describe).collect()
 }
 
 /// Returns whether other nodes are large enough for a pod, but none of them can use its volume. The
 /// scheduler does not say so if they are full, because it checks resources first.
-pub(super) fn excludes_large_nodes(context: &CheckContext<'_>, pod: &Occupant<'_>) -> bool {
-    let snapshot = context.snapshot;
-    let claims =
-        pod.spec.claim_names().filter_map(|name| snapshot.claims.find(pod.namespace, name));
-    let volumes = claims.filter_map(|claim| snapshot.volumes.find("", &claim.spec.volume_name));
-    let affinities: Vec<_> =
-        volumes.filter_map(|volume| volume.spec.node_affinity.required.as_ref()).collect();
-    if affinities.is_empty() {
-        return false;
-    }
-
-    let drained = context.drained_nodes();
-    let is_large = |node| !scheduling::is_too_small(node, pod.spec);
-    let others = snapshot
-        .nodes
-        .loaded()
-        .iter()
-        .filter(|node| !drained.contains(&node.metadata.name.as_str()));
-    let mut large = others.filter(|node| is_large(*node)).peekable();
+pub(super) fn excludes_large_nodes(context: &CheckContext<'_>, pod: &UnplacedPod<'_, '_>) -> bool {
+    let (nodes, drained) = (context.snapshot.nodes.loaded().iter(), context.drained_nodes());
+    let others = nodes.filter(|node| !drained.contains(&node.metadata.name.as_str()));
+    let mut large = others.filter(|node| !scheduling::is_too_small(node, pod.pod.spec)).peekable();
     large.peek().is_some()
-        && large.all(|node| {
-            affinities.iter().any(|required| {
-                !selectors::matches_node_labels(required, "", &node.metadata.labels)
-            })
-        })
+        && large.all(|node| pod.tied_volumes().any(|(_, volume)| !is_accessible(volume, node)))
 }
 
 /// Describes where a volume can be used, according to its labels and node affinity.

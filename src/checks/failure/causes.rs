@@ -2,15 +2,13 @@
 
 use crate::checks::saturating_i64;
 use crate::cluster::ids::NodeId;
-use crate::cluster::objects::{NodeSelector, Pod};
+use crate::cluster::objects::{PersistentVolume, Pod};
 use crate::document::node_failure::RecoveryCause as Cause;
 use crate::document::phrasing::{MAX_LISTED_NAMES, abbreviated_sentence_list};
-use crate::gpustack::values::HOSTNAME_LABEL;
 use crate::kubernetes::node_lifecycle::TaintTiming;
-use crate::kubernetes::scheduling::IncomingPod;
-use crate::kubernetes::scheduling::{self, Constraint, Decision, Rejection};
-use crate::kubernetes::selectors;
+use crate::kubernetes::scheduling::{self, Constraint, Rejection, UnplacedPod};
 use crate::kubernetes::workloads::{Owner, job, replica_set};
+use crate::kubernetes::{selectors, volume_topology};
 use crate::simulation::eviction::api_call::ApiCall;
 use crate::simulation::eviction::failure::{Arrival, Delay};
 use crate::simulation::eviction::ids::{CandidateId, ControllerId, ReplacementId, WorkloadId};
@@ -299,89 +297,55 @@ fn explain_pending_pod<'a>(
     state: &RunState<'a>,
     id: ReplacementId,
 ) -> ExplainedCause {
-    let incoming = state.as_incoming(context.model, id);
-    if incoming.as_ref().is_some_and(|pod| has_volume_on_failed_nodes(context, pod)) {
-        return explain(Cause::VolumePinned, "no other node can use its volume");
+    let (snapshot, gone) = (context.snapshot, &context.failure.nodes);
+    let no_node = || explain(Cause::Unschedulable, "no other node can take its replacement");
+    let pinned = || explain(Cause::VolumePinned, Constraint::Volume.describe("no other node"));
+    let Some(pod) = state.as_incoming(context.model, id) else { return no_node() };
+    let unplaced = UnplacedPod { placement: &state.placement, pod, gone, peers: &[] };
+    if unplaced.tied_volumes().any(|(_, volume)| is_lost_with_nodes(context, volume)) {
+        return pinned();
     }
-    let spec = incoming.as_ref().map(|pod| pod.spec);
-    if let (Some(spec), Ok(nodes)) = (spec, context.snapshot.nodes.all())
-        && !nodes.iter().any(|node| selectors::selects_node(spec, node))
+    if let Ok(nodes) = snapshot.nodes.all()
+        && !nodes.iter().any(|node| selectors::selects_node(pod.spec, node))
     {
         return explain(Cause::NodeSelector, Constraint::NodeAffinity.describe("no node"));
     }
-    let has_tied_volume =
-        incoming.as_ref().is_some_and(|pod| !volume_affinities(context, pod).is_empty());
-    let decisions = incoming.map(|pod| scheduling::decide_all(&state.placement, &pod));
-    let mut refusals: Vec<Rejection> = Vec::new();
-    for (decision, nodes) in decisions.into_iter().flatten() {
-        let healthy = nodes.split(&context.failure.nodes).0.len();
-        match decision {
-            Decision::Refused(refusal) if healthy > 0 => refusals.push(refusal),
-            Decision::Unknown(why) if healthy > 0 => {
-                return explain(Cause::Unschedulable, format!("it may not fit: {why}"));
-            }
-            _ => {}
-        }
+
+    let refusals = unplaced.refusals();
+    if let Some(why) = &refusals.doubt {
+        return explain(Cause::Unschedulable, format!("it may not fit: {why}"));
     }
     // A domain that can never hold a pod limits the others, also without the failed node.
-    if refusals.iter().any(Rejection::is_spread_skew)
-        && spec.is_none_or(|spec| scheduling::unusable_domains(context.snapshot, spec).is_none())
+    if refusals.reasons().any(Rejection::is_spread_skew)
+        && scheduling::unusable_domains(snapshot, pod.spec).is_none()
     {
         return explain(Cause::Spread, "its spread constraint still counts the failed node");
     }
-    let is_pinned = has_tied_volume
-        || refusals.iter().any(|refusal| refusal.is_from_volume_plugin() && !refusal.resolvable);
-    // A node that could take the pod later comes closer than one that never can.
-    if refusals.iter().any(|refusal| refusal.resolvable) {
-        refusals.retain(|refusal| refusal.resolvable);
+    let mut passing = refusals.reasons().filter(|refusal| refusal.resolvable);
+    if let Some(first) = passing.clone().next()
+        && passing.all(Rejection::is_from_volume_plugin)
+    {
+        return explain(Cause::VolumeAttached, &first.message);
     }
-    let constraint = match Constraint::deciding(&refusals) {
-        Some(Constraint::Size(_) | Constraint::Resources(_)) if is_pinned => {
-            Some(Constraint::of_pinned(&refusals))
-        }
-        other => other,
-    };
-    let of_volume = refusals.iter().find(|refusal| refusal.is_from_volume_plugin());
-    match (constraint, refusals.first()) {
-        (Some(Constraint::Volume), _) => match of_volume.filter(|refusal| refusal.resolvable) {
-            Some(refusal) => explain(Cause::VolumeAttached, &refusal.message),
-            None => explain(Cause::VolumePinned, "no other node can use its volume"),
-        },
+    match (unplaced.constraint(&refusals), refusals.reasons().next()) {
+        (Some(Constraint::Volume), _) => pinned(),
         (Some(constraint), _) => {
             explain(Cause::Unschedulable, constraint.describe("no other node"))
         }
         (None, Some(refusal)) => {
             explain(Cause::Unschedulable, format!("it stays Pending: {}", refusal.message))
         }
-        (None, None) => explain(Cause::Unschedulable, "no other node can take its replacement"),
+        (None, None) => no_node(),
     }
 }
 
-fn volume_affinities<'a>(
-    context: &FailureContext<'a>,
-    pod: &IncomingPod<'_>,
-) -> Vec<&'a NodeSelector> {
-    let snapshot = context.snapshot;
-    let claims =
-        pod.spec.claim_names().filter_map(|name| snapshot.claims.find(pod.namespace, name));
-    let volumes = claims.filter_map(|claim| snapshot.volumes.find("", &claim.spec.volume_name));
-    volumes.filter_map(|volume| volume.spec.node_affinity.required.as_ref()).collect()
-}
-
-/// Returns whether a pod has a volume that neither another node nor a new one can use. A new node
-/// does not inherit a local disk, and does not help in a zone that has failed.
-fn has_volume_on_failed_nodes(context: &FailureContext<'_>, pod: &IncomingPod<'_>) -> bool {
-    let snapshot = context.snapshot;
-    volume_affinities(context, pod).into_iter().any(|required| {
-        let nodes = snapshot.nodes.loaded().iter();
-        let usable = Vec::from_iter(
-            nodes.filter(|it| selectors::matches_node_labels(required, "", &it.metadata.labels)),
-        );
-        let values = required.node_selector_terms.iter().flat_map(|it| &it.match_expressions);
-        let is_local = values.into_iter().any(|it| {
-            it.key == HOSTNAME_LABEL || it.values.iter().any(|it| context.nodes.contains(it))
-        });
-        usable.iter().all(|it| context.nodes.contains(&it.metadata.name))
-            && (is_local || context.nodes.len() > 1)
-    })
+/// Returns whether neither another node nor a new one can use a volume. A new node does not inherit
+/// a local disk, and does not help in a zone that has failed.
+fn is_lost_with_nodes(context: &FailureContext<'_>, volume: &PersistentVolume) -> bool {
+    let mut others = context.snapshot.nodes.loaded().iter();
+    (context.nodes.len() > 1 || volume_topology::is_local_to(volume, context.nodes))
+        && !others.any(|node| {
+            !context.nodes.contains(&node.metadata.name)
+                && volume_topology::is_accessible(volume, node)
+        })
 }

@@ -1,9 +1,7 @@
 //! Names what keeps a pod Pending now. The scheduler's message is quoted only if
 //! [`UnplacedPod`] finds no reason.
 
-use crate::cluster::objects::{
-    Node, PersistentVolume, PersistentVolumeClaim, Pod, SelectorRequirement,
-};
+use crate::cluster::objects::{Node, PersistentVolume, PersistentVolumeClaim, Pod};
 use crate::document::origin::Fault;
 use crate::document::phrasing::first_sentence;
 use crate::document::unplaced;
@@ -16,7 +14,7 @@ use crate::kubernetes::scheduling::{
     self, Constraint, Decision, Diagnosis, IncomingPod, NodeConstraints, NodeSet, Unplaced,
     UnplacedPod, offers_accelerators,
 };
-use crate::kubernetes::{autoscaling, health, host_ports, surge, workloads};
+use crate::kubernetes::{autoscaling, health, host_ports, surge, volume_topology, workloads};
 use crate::simulation::rollout::{Workload, daemon_set};
 use crate::text::quoted::Quoted;
 
@@ -129,7 +127,7 @@ fn cause_in_old_pods(
         fix.costs.push(Cost::Trade(cost));
     }
     // With several replicas, the patch costs nothing, and a taint elsewhere does not matter.
-    let why = match unplaced.constraint() {
+    let why = match unplaced.constraint(&unplaced.refusals()) {
         Some(own) if state.desired > 1 && unplaced.blamed_object().is_some() => {
             own.describe("no node")
         }
@@ -192,15 +190,6 @@ fn cause_in_closed_nodes(
     }
 }
 
-fn requirements_of(volume: &PersistentVolume) -> impl Iterator<Item = &SelectorRequirement> {
-    let terms = volume.spec.node_affinity.required.iter().flat_map(|all| &all.node_selector_terms);
-    terms.flat_map(|term| &term.match_expressions)
-}
-
-fn zone_of(volume: &PersistentVolume) -> Option<&String> {
-    requirements_of(volume).find(|requirement| requirement.key.ends_with("zone"))?.values.first()
-}
-
 struct PendingPod<'s, 'f, 'a> {
     state: &'s WorkloadState<'f, 'a>,
     pod: &'s Pod,
@@ -253,7 +242,7 @@ impl PendingPod<'_, '_, '_> {
         let specific = match constraint {
             Constraint::HostPort => self.taken_port(nodes),
             Constraint::Size(names) | Constraint::Resources(names) => {
-                self.full_node_of_daemon(names).or_else(|| self.full_zone_of_disk(names))
+                self.full_node_of_daemon(names)
             }
             _ => None,
         };
@@ -268,9 +257,9 @@ impl PendingPod<'_, '_, '_> {
     }
 
     fn unreachable_volume(&self, claim: &str, volume: &PersistentVolume) -> Reason {
-        let zone = zone_of(volume);
+        let zone = volume_topology::zone(volume);
         let is_zonal = zone.is_some();
-        let place = zone.or_else(|| requirements_of(volume).next()?.values.first());
+        let place = zone.or_else(|| volume_topology::requirements(volume).next()?.values.first());
         match place {
             Some(zone) if is_zonal => Reason {
                 why: format!("the disk of claim {claim} is in {zone}, which has no node for it"),
@@ -373,23 +362,17 @@ impl PendingPod<'_, '_, '_> {
     }
 
     /// More nodes do not help a DaemonSet.
-    fn full_node_of_daemon(&self, resources: &str) -> Option<Reason> {
+    fn full_node_of_daemon(&self, resources: &[String]) -> Option<Reason> {
         self.state.daemon_set()?;
         let (name, node) = (self.name(), daemon_set::target_node(self.pod)?);
         Some(Reason {
-            why: format!("{node} does not have enough free {resources}"),
+            why: format!(
+                "{node} does not have enough free {}",
+                scheduling::describe_resources(resources)
+            ),
             step: format!(
                 "free room on {node}, lower the requests of {name}, or give it a higher PriorityClass"
             ),
-        })
-    }
-
-    /// Only a node in the zone of its disk helps.
-    fn full_zone_of_disk(&self, resources: &str) -> Option<Reason> {
-        let zone = self.unplaced.bound_volumes().find_map(|(_, volume)| zone_of(volume))?;
-        Some(Reason {
-            why: format!("its disk is in {zone}, where no node has enough free {resources}"),
-            step: format!("free or add a node with enough {resources} in {zone}"),
         })
     }
 

@@ -137,7 +137,7 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
         Stall::NoNode(_) if let Some(claim) = claims.find(is_deleted) => format!(
             "save the data of claim {claim} or retain its volume, because only its pod keeps it. Then create it again"
         ),
-        Stall::NoNode(NoNode { constraint: Some(Constraint::Resources(_) | Constraint::HostPort | Constraint::AntiAffinityOfOthers), .. })
+        Stall::NoNode(NoNode { constraint: Some(Constraint::Resources(_) | Constraint::ResourcesAtVolume(..) | Constraint::HostPort | Constraint::AntiAffinityOfOthers), .. })
             if let Some(pod) = orphan_of(snapshot, workload) =>
         {
             format!("delete the pods that no workload owns, such as {pod}, which hold the room that it needs")

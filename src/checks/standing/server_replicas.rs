@@ -59,9 +59,7 @@ fn single_replica_finding(
 fn has_local_volume(facts: &ClusterFacts<'_>, workload: &WorkloadFacts<'_>) -> bool {
     let snapshot = facts.snapshot;
     let is_shared = |claim: &str| {
-        let claim = snapshot.claims.find(&workload.key.namespace, claim);
-        let volume = claim.and_then(|claim| snapshot.volumes.find("", &claim.spec.volume_name));
-        volume.is_some_and(|volume| {
+        snapshot.bound_volume(&workload.key.namespace, claim).is_some_and(|volume| {
             volume.spec.node_affinity.required.is_none() && volume.spec.host_path.is_none()
         })
     };

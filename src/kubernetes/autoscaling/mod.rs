@@ -200,6 +200,22 @@ mod tests {
     }
 
     #[test]
+    fn a_loss_of_spot_nodes_takes_all_of_them_and_no_other() {
+        let node = |name, kind| {
+            format!(
+                "{{apiVersion: v1, kind: Node, metadata: {{name: {name}, labels: {{karpenter.sh/capacity-type: {kind}}}}}}}"
+            )
+        };
+        let cluster = snapshot(
+            &[node("a", "spot"), node("b", "spot"), node("c", "on-demand")].join("\n---\n"),
+        );
+        for (failed, expected) in [("a b", true), ("a", false), ("a c", false), ("a b c", false)] {
+            let names: Vec<String> = failed.split(' ').map(str::to_owned).collect();
+            assert_eq!(loses_spot_nodes(&cluster, &names), expected, "{failed}");
+        }
+    }
+
+    #[test]
     fn a_pool_is_named_by_the_label_of_a_cloud_or_by_a_similar_one() {
         for (labels, expected) in [
             ("a-pool: x, karpenter.sh/nodepool: gpu", Some("karpenter.sh/nodepool=gpu")),

@@ -139,8 +139,7 @@ fn pod_requirements(snapshot: &Snapshot, pod: &Pod) -> Vec<SelectorRequirement> 
             values: Vec::new(),
         });
     let volume_terms = pod.spec.claim_names().filter_map(|claim| {
-        let claim = snapshot.claims.find(&pod.metadata.namespace, claim)?;
-        let volume = snapshot.volumes.find("", &claim.spec.volume_name)?;
+        let volume = snapshot.bound_volume(&pod.metadata.namespace, claim)?;
         volume.spec.node_affinity.required.as_ref()?.node_selector_terms.first()
     });
     let volumes = volume_terms.flat_map(|term| term.match_expressions.iter().cloned());

@@ -10,13 +10,13 @@ pub(crate) enum Constraint {
     Taints,
     NodeAffinity,
     /// The names of the resources of which the pod requests more than a node has.
-    Size(String),
+    Size(Vec<String>),
     HostPort,
     /// The names of the resources that are short.
-    Resources(String),
+    Resources(Vec<String>),
     Volume,
-    /// The same, on the nodes that can use the pod's volume.
-    ResourcesAtVolume(String),
+    /// The same, on the nodes that can use the pod's volume, and the zone of that.
+    ResourcesAtVolume(Vec<String>, Option<String>),
     Spread,
     PodAffinity,
     AntiAffinityOfOthers,
@@ -25,29 +25,29 @@ pub(crate) enum Constraint {
 
 impl Constraint {
     /// Returns `None` if no node gives a reason that is the pod's own, such as if all are cordoned.
-    pub(crate) fn deciding(rejections: &[Rejection]) -> Option<Self> {
-        let constraint = rejections.iter().filter_map(Self::of).max()?;
-        Some(if constraint == Self::Volume { Self::of_pinned(rejections) } else { constraint })
+    pub(super) fn deciding<'r>(
+        rejections: impl Iterator<Item = &'r Rejection> + Clone,
+    ) -> Option<Self> {
+        let constraint = rejections.clone().filter_map(Self::of).max()?;
+        let short = rejections.map(|rejection| &rejection.insufficient);
+        // The full nodes may be those that can use the volume.
+        Some(match short.filter(|names| !names.is_empty()).min_by_key(|names| names.len()) {
+            Some(names) if constraint == Self::Volume => {
+                Self::ResourcesAtVolume(names.clone(), None)
+            }
+            _ => constraint,
+        })
     }
 
-    /// Like [`Self::deciding`], for a pod whose volume excludes some nodes.
-    pub(crate) fn of_pinned(rejections: &[Rejection]) -> Self {
-        let short = rejections.iter().map(|rejection| &rejection.insufficient);
-        match short.filter(|names| !names.is_empty()).min_by_key(|names| names.len()) {
-            Some(names) => Self::ResourcesAtVolume(describe_resources(names)),
-            None => Self::Volume,
-        }
-    }
-
-    fn of(rejection: &Rejection) -> Option<Self> {
+    pub(crate) fn of(rejection: &Rejection) -> Option<Self> {
         Some(match rejection.plugin {
             _ if rejection.is_existing_anti_affinity() => Self::AntiAffinityOfOthers,
             _ if rejection.is_from_volume_plugin() => Self::Volume,
             _ if !rejection.insufficient.is_empty() && !rejection.resolvable => {
-                Self::Size(describe_resources(&rejection.insufficient))
+                Self::Size(rejection.insufficient.clone())
             }
             _ if !rejection.insufficient.is_empty() => {
-                Self::Resources(describe_resources(&rejection.insufficient))
+                Self::Resources(rejection.insufficient.clone())
             }
             inter_pod_affinity::PLUGIN if rejection.resolvable => Self::AntiAffinity,
             inter_pod_affinity::PLUGIN => Self::PodAffinity,
@@ -66,11 +66,16 @@ impl Constraint {
             Self::NodeAffinity => format!("its node selector or affinity leaves {no_node} for it"),
             Self::HostPort => format!("{no_node} has its host port free"),
             Self::Size(names) | Self::Resources(names) => {
-                format!("{no_node} that suits it has enough free {names}")
+                format!("{no_node} that suits it has enough free {}", describe_resources(names))
             }
             Self::Volume => format!("{no_node} can use its volume"),
-            Self::ResourcesAtVolume(names) => {
-                format!("{no_node} that can use its volume has enough free {names}")
+            Self::ResourcesAtVolume(names, zone) => {
+                let place =
+                    zone.as_ref().map(|zone| format!(" in zone {zone}")).unwrap_or_default();
+                format!(
+                    "{no_node} that can use its volume{place} has enough free {}",
+                    describe_resources(names)
+                )
             }
             Self::Spread => format!("its spread constraint leaves {no_node} for a new pod"),
             Self::PodAffinity => {
@@ -86,7 +91,7 @@ impl Constraint {
     }
 }
 
-fn describe_resources(names: &[String]) -> String {
+pub(crate) fn describe_resources(names: &[String]) -> String {
     let names = names.iter().map(|name| if name == "pods" { "places for pods" } else { name });
     names.collect::<Vec<_>>().join(" and ")
 }
@@ -107,13 +112,14 @@ mod tests {
         let tainted = rejection(taint_toleration::PLUGIN, &[]);
         let full = rejection(FilterPlugin::new("NodeResourcesFit"), &["cpu"]);
         let deciding =
-            |last| Constraint::deciding(&[tainted.clone(), full.clone(), rejection(last, &[])]);
-        assert_eq!(deciding(node_ports::PLUGIN), Some(Constraint::Resources("cpu".to_owned())));
+            |last| Constraint::deciding([&tainted, &full, &rejection(last, &[])].into_iter());
+        let cpu = || vec!["cpu".to_owned()];
+        assert_eq!(deciding(node_ports::PLUGIN), Some(Constraint::Resources(cpu())));
         assert_eq!(deciding(inter_pod_affinity::PLUGIN), Some(Constraint::AntiAffinity));
         assert_eq!(
             deciding(volume_binding::PLUGIN),
-            Some(Constraint::ResourcesAtVolume("cpu".to_owned()))
+            Some(Constraint::ResourcesAtVolume(cpu(), None))
         );
-        assert_eq!(Constraint::deciding(&[]), None);
+        assert_eq!(Constraint::deciding([].iter()), None);
     }
 }

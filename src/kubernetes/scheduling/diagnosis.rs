@@ -4,17 +4,16 @@
 //! node. So the filters run again, on the nodes that were meant for the pod.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
 
 use crate::cluster::ids::NodeId;
 use crate::cluster::objects::{Node, PersistentVolume, Pod, PodSpec, ResourceList, Toleration};
 use crate::kubernetes::accelerators::is_accelerator;
-use crate::kubernetes::{control_plane, health, selectors};
+use crate::kubernetes::{control_plane, health, selectors, volume_topology};
 
 use super::scores::HOSTNAME;
 use super::{
     Constraint, Decision, IncomingPod, NodeConstraints, NodeSet, Placement, PreparedPod, Rejection,
-    UnusableDomains, blocking_taint, decide_all, decide_on_node_prepared,
+    Undecided, UnusableDomains, blocking_taint, decide_all, decide_on_node_prepared,
     external_scheduler_decision, is_rejected_locally, requests, unusable_domains,
 };
 
@@ -63,8 +62,15 @@ pub(crate) enum Diagnosis<'a> {
     },
 }
 
-/// A node with its reason, which most nodes share.
-type Refusal = (NodeId, Rc<Rejection>);
+/// The answers of some nodes to one pod.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Refusals {
+    pub by_reason: Vec<(Rejection, NodeSet)>,
+    /// Why one of the nodes may take the pod.
+    pub doubt: Option<Undecided>,
+    /// Whether one of the nodes takes the pod, or may take it.
+    pub is_open: bool,
+}
 
 /// A pod that has found no node.
 pub(crate) struct UnplacedPod<'q, 'a> {
@@ -97,14 +103,21 @@ impl LostDevices {
     }
 }
 
-fn deciding_constraint(refusals: &[Refusal]) -> Option<Constraint> {
-    let mut distinct: Vec<Rejection> = Vec::new();
-    for (_, rejection) in refusals {
-        if !distinct.contains(rejection) {
-            distinct.push(Rejection::clone(rejection));
-        }
+impl Refusals {
+    pub(crate) fn reasons(&self) -> impl Iterator<Item = &Rejection> + Clone {
+        self.by_reason.iter().map(|(rejection, _)| rejection)
     }
-    Constraint::deciding(&distinct)
+
+    fn nodes(&self) -> impl Iterator<Item = (NodeId, &Rejection)> {
+        self.by_reason.iter().flat_map(|(why, nodes)| nodes.iter().map(move |id| (id, why)))
+    }
+
+    fn retain(&mut self, keeps: impl Fn(NodeId, &Rejection) -> bool) {
+        self.by_reason.retain_mut(|(rejection, nodes)| {
+            *nodes = nodes.iter().filter(|id| keeps(*id, rejection)).collect();
+            !nodes.is_empty()
+        });
+    }
 }
 
 fn describe_label(key: &str, values: &[&str]) -> String {
@@ -145,10 +158,34 @@ impl<'q> UnplacedPod<'q, '_> {
             || matches!(decide_on_node_prepared(self.placement, pod, node), Decision::Refused(_))
     }
 
+    /// Asks the nodes that the event leaves.
+    pub(crate) fn refusals(&self) -> Refusals {
+        self.refusals_of(&self.remaining().collect())
+    }
+
     /// Returns the rule that rejects it on the node that comes closest.
-    pub(crate) fn constraint(&self) -> Option<Constraint> {
-        let refusals = self.refusals(&self.remaining().collect::<Vec<_>>())?;
-        deciding_constraint(&refusals)
+    pub(crate) fn constraint(&self, refusals: &Refusals) -> Option<Constraint> {
+        let volumes: Vec<_> = self.tied_volumes().map(|(_, volume)| volume).collect();
+        let of_all = Constraint::deciding(refusals.reasons());
+        if volumes.is_empty() {
+            return of_all;
+        }
+
+        // The scheduler checks resources first, so a full node does not say that it lacks the volume.
+        let mut near = refusals.clone();
+        near.retain(|id, _| {
+            volumes.iter().all(|volume| volume_topology::is_accessible(volume, self.node(id)))
+        });
+        let of_near = Constraint::deciding(near.reasons());
+        Some(match of_near.filter(|own| *own > Constraint::NodeAffinity).or(of_all)? {
+            Constraint::Size(names)
+            | Constraint::Resources(names)
+            | Constraint::ResourcesAtVolume(names, _) => {
+                let zone = volumes.into_iter().find_map(volume_topology::zone);
+                Constraint::ResourcesAtVolume(names, zone.cloned())
+            }
+            other => other,
+        })
     }
 
     /// Returns the reason, if it lies in one object that the user can change.
@@ -172,31 +209,30 @@ impl<'q> UnplacedPod<'q, '_> {
             let gone: Vec<NodeId> = self.gone.iter().filter(selects).collect();
             return Some((Diagnosis::Object(self.without_selected_node(&gone)?), false));
         }
-        for (claim, volume) in self.bound_volumes() {
-            let Some(required) = &volume.spec.node_affinity.required else { continue };
-            nodes.retain(|id| {
-                let labels = &self.node(*id).metadata.labels;
-                selectors::matches_node_labels(required, "", labels)
-            });
+        for (claim, volume) in self.tied_volumes() {
+            nodes.retain(|id| volume_topology::is_accessible(volume, self.node(*id)));
             if nodes.is_empty() {
                 return Some((Diagnosis::Volume(claim.to_owned(), volume), false));
             }
         }
 
-        let mut refusals = self.refusals(&nodes)?;
+        let mut refusals = self.refusals_of(&nodes.into_iter().collect());
+        if refusals.is_open {
+            return None;
+        }
         let devices = self.devices();
         self.drop_nodes_without(&devices, &mut refusals);
-        let count = refusals.len();
-        self.drop_nodes_of_peers(&mut refusals);
-        let avoids_peers = refusals.len() < count;
+        let avoids_peers = self.drop_nodes_of_peers(&mut refusals);
 
-        let constraint = deciding_constraint(&refusals)?;
+        let constraint = self.constraint(&refusals)?;
         let blamed = match constraint {
             Constraint::Taints => self.taints(&refusals),
             Constraint::Spread => unusable_domains(self.placement.snapshot(), self.pod.spec)
                 .map(Unplaced::UnusableDomains),
             // An idle accelerator behind a taint is nearer than a new one.
-            Constraint::Size(_) | Constraint::Resources(_) if !devices.is_empty() => {
+            Constraint::Size(_) | Constraint::Resources(_) | Constraint::ResourcesAtVolume(..)
+                if !devices.is_empty() =>
+            {
                 let is_permanent =
                     |it: &Unplaced| matches!(it, Unplaced::Taints { is_permanent: true, .. });
                 self.lost_devices(&refusals).or_else(|| self.taints(&refusals).filter(is_permanent))
@@ -205,7 +241,7 @@ impl<'q> UnplacedPod<'q, '_> {
         };
         let diagnosis = blamed.map(Diagnosis::Object).unwrap_or_else(|| Diagnosis::Rule {
             constraint,
-            nodes: refusals.iter().map(|(id, _)| self.node(*id)).collect(),
+            nodes: self.nodes_where(&refusals, |_, _| true),
         });
         Some((diagnosis, avoids_peers))
     }
@@ -261,29 +297,36 @@ impl<'q> UnplacedPod<'q, '_> {
         node.is_some_and(|id| !self.is_refused(&unselective, id))
     }
 
-    pub(crate) fn bound_volumes(&self) -> impl Iterator<Item = (&str, &'q PersistentVolume)> {
-        let snapshot = self.placement.snapshot();
-        self.pod.spec.claim_names().filter_map(move |name| {
-            let claim = snapshot.claims.find(self.pod.namespace, name)?;
-            Some((name, snapshot.volumes.find("", &claim.spec.volume_name)?))
-        })
+    pub(crate) fn tied_volumes(&self) -> impl Iterator<Item = (&'q str, &'q PersistentVolume)> {
+        volume_topology::tied_volumes(self.placement.snapshot(), self.pod.namespace, self.pod.spec)
     }
 
-    fn refusals(&self, nodes: &[NodeId]) -> Option<Vec<Refusal>> {
-        let mut refusals = Vec::new();
-        for (decision, decided) in decide_all(self.placement, &self.pod) {
-            let mut own = nodes.iter().filter(|id| decided.contains(**id));
+    fn refusals_of(&self, asked: &NodeSet) -> Refusals {
+        let mut refusals = Refusals::default();
+        for (decision, nodes) in decide_all(self.placement, &self.pod) {
+            let (_, nodes) = nodes.split(asked);
             match decision {
-                Decision::Refused(rejection) => {
-                    let shared = Rc::new(rejection);
-                    refusals.extend(own.map(|id| (*id, shared.clone())));
+                _ if nodes.is_empty() => {}
+                Decision::Refused(rejection) => refusals.by_reason.push((rejection, nodes)),
+                Decision::Fits => refusals.is_open = true,
+                Decision::Unknown(why) => {
+                    refusals.is_open = true;
+                    refusals.doubt.get_or_insert(why);
                 }
-                _ if own.next().is_some() => return None,
-                _ => {}
             }
         }
-        refusals.sort_by_key(|(id, _)| *id);
-        Some(refusals)
+        refusals
+    }
+
+    /// Returns some of the nodes, in the order of their names.
+    fn nodes_where(
+        &self,
+        refusals: &Refusals,
+        keeps: impl Fn(NodeId, &Rejection) -> bool,
+    ) -> Vec<&'q Node> {
+        let kept = refusals.nodes().filter(|(id, rejection)| keeps(*id, rejection));
+        let ids: NodeSet = kept.map(|(id, _)| id).collect();
+        ids.iter().map(|id| self.node(id)).collect()
     }
 
     /// Returns the accelerators that the pod requests.
@@ -295,34 +338,34 @@ impl<'q> UnplacedPod<'q, '_> {
     }
 
     /// A node that has lost its devices still lists their resource.
-    fn drop_nodes_without(&self, devices: &[String], refusals: &mut Vec<Refusal>) {
-        let has_devices = |(id, _): &Refusal| {
-            let offered = &self.node(*id).status.allocatable;
+    fn drop_nodes_without(&self, devices: &[String], refusals: &mut Refusals) {
+        let has_devices = |id| {
+            let offered = &self.node(id).status.allocatable;
             devices.iter().all(|device| offered.get(device.as_str()).is_some())
         };
-        if refusals.iter().any(has_devices) {
-            refusals.retain(has_devices);
+        if !devices.is_empty() && refusals.nodes().any(|(id, _)| has_devices(id)) {
+            refusals.retain(|id, _| has_devices(id));
         }
     }
 
     /// A pod that avoids its peers was never meant for their nodes, so the other nodes decide.
-    fn drop_nodes_of_peers(&self, refusals: &mut Vec<Refusal>) {
-        let taken: BTreeSet<&str> = self.peers.iter().filter_map(|peer| peer.node()).collect();
-        let is_free = |(id, rejection): &Refusal| {
-            let name = self.placement.node(*id).name();
-            let keeps_apart = || {
-                matches!(
-                    Constraint::deciding(std::slice::from_ref(rejection)),
+    /// Returns whether it has dropped any.
+    fn drop_nodes_of_peers(&self, refusals: &mut Refusals) -> bool {
+        let hosts = self.peers.iter().filter_map(|peer| self.placement.node_id(peer.node()?));
+        let taken: NodeSet = hosts.collect();
+        let is_free = |id, rejection: &Rejection| {
+            !taken.contains(id)
+                || !matches!(
+                    Constraint::of(rejection),
                     Some(Constraint::AntiAffinity | Constraint::Spread | Constraint::HostPort)
                 )
-            };
-            !(taken.contains(name) && keeps_apart())
         };
-        if !refusals.iter().all(is_free)
-            && refusals.iter().any(|refusal| is_free(refusal) && !self.is_control_plane(refusal.0))
-        {
+        let drops = refusals.nodes().any(|(id, why)| !is_free(id, why))
+            && refusals.nodes().any(|(id, why)| is_free(id, why) && !self.is_control_plane(id));
+        if drops {
             refusals.retain(is_free);
         }
+        drops
     }
 
     /// Such a node was not meant for the pod either.
@@ -332,29 +375,27 @@ impl<'q> UnplacedPod<'q, '_> {
     }
 
     /// Finds a node that lacks nothing but a device that it once had.
-    fn lost_devices(&self, refusals: &[Refusal]) -> Option<Unplaced> {
-        let lost = refusals.iter().find_map(|(id, rejection)| {
-            let [device] = rejection.insufficient.as_slice() else { return None };
-            if !is_accelerator(device) {
-                return None;
+    fn lost_devices(&self, refusals: &Refusals) -> Option<Unplaced> {
+        let lost = refusals.nodes().filter_map(|(id, rejection)| {
+            match rejection.insufficient.as_slice() {
+                [device] if is_accelerator(device) => LostDevices::on_node(self.node(id), device),
+                _ => None,
             }
-            LostDevices::on_node(self.node(*id), device)
         });
-        lost.map(Unplaced::LostDevices)
+        lost.min_by(|a, b| a.node.cmp(&b.node)).map(Unplaced::LostDevices)
     }
 
     /// Finds the nodes that only their taints close to the pod.
-    fn taints(&self, refusals: &[Refusal]) -> Option<Unplaced> {
+    fn taints(&self, refusals: &Refusals) -> Option<Unplaced> {
         let mut spec = self.pod.spec.clone();
         spec.tolerations
             .extend([Toleration { operator: "Exists".to_owned(), ..Toleration::default() }]);
         let tolerant = PreparedPod::new(&IncomingPod { spec: &spec, ..self.pod });
-        let tainted = refusals.iter().filter(|(id, rejection)| {
+        let nodes = self.nodes_where(refusals, |id, rejection| {
             rejection.plugin == super::taint_toleration::PLUGIN
-                && !self.is_control_plane(*id)
-                && !self.is_refused(&tolerant, *id)
+                && !self.is_control_plane(id)
+                && !self.is_refused(&tolerant, id)
         });
-        let nodes: Vec<&Node> = tainted.map(|(id, _)| self.node(*id)).collect();
 
         let (snapshot, constraints) =
             (self.placement.snapshot(), NodeConstraints::from_spec(self.pod.spec));

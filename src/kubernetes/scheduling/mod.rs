@@ -100,8 +100,10 @@ pub(crate) use self::scores::{best_nodes, nodes_to_score};
 use self::taint_toleration::Tolerance;
 use self::topology_spread::TopologySpread;
 use self::volumes::PodVolumes;
-pub(crate) use constraint::Constraint;
-pub(crate) use diagnosis::{Diagnosis, LostDevices, Unplaced, UnplacedPod, offers_accelerators};
+pub(crate) use constraint::{Constraint, describe_resources};
+pub(crate) use diagnosis::{
+    Diagnosis, LostDevices, Refusals, Unplaced, UnplacedPod, offers_accelerators,
+};
 
 pub use self::gates::{has_batch_scheduler, is_gang_scheduled, is_gated, other_scheduler};
 pub use self::inter_pod_affinity::{has_required_affinity, satisfies_affinity_of};

@@ -405,6 +405,20 @@ mod tests {
         assert_eq!([fits(2, &free), fits(3, &free)], [true, false]);
     }
 
+    #[test]
+    fn the_scarcest_resource_limits_the_capacity() {
+        let snapshot = cluster("node a {status: {allocatable: {cpu: 8, memory: 2Gi, pods: 4}}}");
+        let capacity = |requests: &str| {
+            let pod = pod(&format!(
+                "{{spec: {{containers: [{{name: c, resources: {{requests: {{{requests}}}}}}}]}}}}"
+            ));
+            capacity_for(&snapshot.nodes.loaded()[0], &pod.spec)
+        };
+        assert_eq!(capacity("cpu: 1, memory: 1Gi"), Some((2, "memory".to_owned())));
+        assert_eq!(capacity("cpu: 9, memory: 1Gi"), Some((0, "cpu".to_owned())));
+        assert_eq!(capacity("nvidia.com/gpu: 1"), Some((0, "nvidia.com/gpu".to_owned())));
+    }
+
     fn requests(spec: &str, status: &str) -> Vec<(String, Option<i128>)> {
         let pod = pod(&format!("{{spec: {{{spec}}}, status: {{{status}}}}}"));
         let status = (!status.is_empty()).then_some(&pod.status);

@@ -11,7 +11,8 @@ use crate::cluster::objects::{
 };
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::quantity::Quantity;
-use crate::kubernetes::selectors::{matches, matches_node_labels};
+use crate::kubernetes::selectors::matches;
+use crate::kubernetes::volume_topology::is_accessible;
 
 pub(super) const PLUGIN: FilterPlugin = FilterPlugin::new("VolumeBinding").for_volumes();
 
@@ -134,7 +135,7 @@ impl<'a> DelayedClaim<'a> {
         let prebound = volumes.clone().find(|volume| self.is_prebound(volume));
         // A pre-bound volume is the only candidate, even if this node cannot access it.
         if prebound.is_some() {
-            return prebound.filter(|volume| is_accessible(volume, node));
+            return prebound.filter(|volume| is_accessible(volume, node.node));
         }
         volumes
             .filter(|volume| self.is_available_on(volume, node))
@@ -164,7 +165,7 @@ impl<'a> DelayedClaim<'a> {
                 .as_ref()
                 .is_none_or(|selector| matches(selector, &volume.metadata.labels))
             && self.spec.access_modes.iter().all(|mode| volume.spec.access_modes.contains(mode))
-            && is_accessible(volume, node)
+            && is_accessible(volume, node.node)
     }
 
     /// Returns whether a volume is pre-bound to the claim (IsVolumeBoundToClaim).
@@ -216,13 +217,6 @@ fn storage_quantity(resources: &ResourceList) -> Option<Quantity> {
     resources.get("storage").and_then(|text| text.try_into().ok())
 }
 
-/// Returns whether a volume's node affinity matches the node. Upstream checks only the node's
-/// labels, not its name (CheckNodeAffinity).
-pub(super) fn is_accessible(volume: &PersistentVolume, node: &NodeState<'_>) -> bool {
-    let required = volume.spec.node_affinity.required.as_ref();
-    required.is_none_or(|required| matches_node_labels(required, "", &node.node.metadata.labels))
-}
-
 /// Returns whether a class's `allowedTopologies` include the node
 /// (`pkg/apis/core/v1/helper/helpers.go`, MatchTopologySelectorTerms).
 fn topology_allows(terms: &[TopologySelectorTerm], node: &NodeState<'_>) -> bool {
@@ -246,7 +240,7 @@ pub(super) fn filter<'a>(
     delayed: &[DelayedClaim<'a>],
     node: &NodeState<'_>,
 ) -> Decision {
-    if bound.iter().any(|volume| !is_accessible(volume, node)) {
+    if bound.iter().any(|volume| !is_accessible(volume, node.node)) {
         return PLUGIN.reject(NODE_CONFLICT);
     }
     let mut chosen = Vec::new();

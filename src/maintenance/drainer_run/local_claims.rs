@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::cluster::snapshot::Snapshot;
+use crate::kubernetes::volume_topology;
 use crate::simulation::apply::node_pool::HOSTNAME_LABEL;
 
 /// A PersistentVolumeClaim whose data is on a node's disk.
@@ -26,17 +27,9 @@ pub(super) fn local_claims(snapshot: &Snapshot, names: &[String]) -> BTreeSet<Lo
             .and_then(|node| node.metadata.labels.get_str(HOSTNAME_LABEL));
         for pod in snapshot.pods.loaded_on_node(node).filter(|pod| !pod.is_finished()) {
             let namespace = &pod.metadata.namespace;
-            let sources = pod.spec.volumes.iter();
-            let sources = sources.filter_map(|volume| volume.persistent_volume_claim.as_ref());
-            for name in sources.map(|source| &source.claim_name) {
-                let claim = snapshot.claims.find(namespace, name);
-                let volume =
-                    claim.and_then(|claim| snapshot.volumes.find("", &claim.spec.volume_name));
-                let Some(volume) = volume else { continue };
-                let terms = volume.spec.node_affinity.required.iter();
-                let terms = terms.flat_map(|required| &required.node_selector_terms);
-                let mut requirements = terms.flat_map(|term| &term.match_expressions);
-                let is_only_copy = requirements.any(|requirement| {
+            for name in pod.spec.claim_names() {
+                let Some(volume) = snapshot.bound_volume(namespace, name) else { continue };
+                let is_only_copy = volume_topology::requirements(volume).any(|requirement| {
                     requirement.key == HOSTNAME_LABEL
                         && host.is_some_and(|host| {
                             requirement.values.iter().any(|value| value == host)
@@ -45,7 +38,7 @@ pub(super) fn local_claims(snapshot: &Snapshot, names: &[String]) -> BTreeSet<Lo
                 if is_only_copy || volume.spec.host_path.is_some() {
                     claims.insert(LocalClaim {
                         namespace: namespace.to_string(),
-                        name: name.clone(),
+                        name: name.to_owned(),
                         node: node.clone(),
                         is_only_copy,
                     });

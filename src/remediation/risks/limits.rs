@@ -106,10 +106,7 @@ pub(super) fn is_outage_of_server(problem: &Problem) -> bool {
 fn has_read_what_moves(snapshot: &Snapshot, server: &ObjectRef) -> bool {
     let key = workload_key(server);
     let has_volumes = |pod: &Pod| {
-        pod.spec.claim_names().all(|name| {
-            let claim = snapshot.claims.find(&key.namespace, name);
-            claim.is_some_and(|claim| snapshot.volumes.find("", &claim.spec.volume_name).is_some())
-        })
+        pod.spec.claim_names().all(|name| snapshot.bound_volume(&key.namespace, name).is_some())
     };
     snapshot.nodes.all().is_ok()
         && snapshot.pods.all().is_ok()

@@ -383,9 +383,15 @@ impl GroupRun<'_> {
                 );
             }
         }
-        let decisions = scheduling::decide_all(&self.placement, &incoming);
+        // The pod of a DaemonSet is meant for one node.
+        let gone =
+            self.placement.ids().filter(|id| pod.pinned.is_some_and(|own| own != *id)).collect();
+        let old = self.model.rollouts[rollout].plan.old.as_slice();
+        let unplaced =
+            UnplacedPod { placement: &self.placement, pod: incoming, gone: &gone, peers: old };
+        let answers = unplaced.refusals();
+
         let (mut refusals, mut holders) = (BTreeMap::<_, Vec<_>>::new(), Vec::new());
-        let mut rejections = Vec::new();
         let mut portless = pod.pod.spec.clone();
         let spec = &mut *portless;
         spec.containers
@@ -393,10 +399,7 @@ impl GroupRun<'_> {
             .chain(spec.init_containers.iter_mut())
             .for_each(|it| it.ports.clear());
         let portless = IncomingPod { spec: &portless, ..incoming };
-        for (decision, nodes) in decisions {
-            let Decision::Refused(refusal) = decision else { continue };
-            let nodes: NodeSet =
-                nodes.iter().filter(|it| pod.pinned.is_none_or(|own| own == *it)).collect();
+        for (refusal, nodes) in &answers.by_reason {
             for node in nodes.iter().filter(|_| refusal.plugin == node_ports::PLUGIN) {
                 // The port is the cause only if nothing else blocks the pod.
                 if !matches!(
@@ -406,12 +409,8 @@ impl GroupRun<'_> {
                     holders.extend(self.port_holders(index, node, true));
                 }
             }
-            let names =
-                Vec::from_iter(nodes.iter().map(|it| self.placement.node(it).name().to_owned()));
-            if !names.is_empty() {
-                refusals.entry(refusal.message.clone()).or_default().extend(names);
-                rejections.push(refusal);
-            }
+            let names = nodes.iter().map(|node| self.placement.node(node).name().to_owned());
+            refusals.entry(refusal.message.clone()).or_default().extend(names);
         }
         if !holders.is_empty() {
             return Stall::HostPort { crashes: false, holders };
@@ -424,13 +423,6 @@ impl GroupRun<'_> {
                 }
                 None => scheduling::fits_anywhere(&without_old, &incoming, true),
             };
-        let old = self.model.rollouts[rollout].plan.old.as_slice();
-        let unplaced = UnplacedPod {
-            placement: &self.placement,
-            pod: incoming,
-            gone: &NodeSet::default(),
-            peers: old,
-        };
         let (mut waits_for, mut blamed) = (Vec::new(), None);
         if pod.pinned.is_none() {
             waits_for = missing_nodes_for(&unplaced, &without_old);
@@ -440,7 +432,7 @@ impl GroupRun<'_> {
                 .filter(|blamed| !has_patch || matches!(blamed, Unplaced::LostDevices(_)))
                 .map(Box::new);
         }
-        let constraint = Constraint::deciding(&rejections);
+        let constraint = unplaced.constraint(&answers);
         Stall::NoNode(NoNode { refusals, old_pods_block, constraint, waits_for, blamed })
     }
 

@@ -18,4 +18,4 @@ claims:
     nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [east]}]}]}}
 cases:
   the cause and the repair name the zone:
-    {ask: [placement], verdict: unsafe, exit: 0, findings: [workload-down], shows: [its disk is in east, or add a node with enough cpu in east]}
+    {ask: [placement], verdict: unsafe, exit: 0, findings: [workload-down], shows: [its volume in zone east, or add a node with enough cpu in zone east]}
