@@ -28,6 +28,9 @@ const QUESTIONS: [&str; 15] = [
 /// The nodes and the seed of each cluster.
 const CLUSTERS: [(usize, u64); 3] = [(30, 11), (300, 12), (1000, 13)];
 
+/// The machine's speed changes within seconds, so the round with the median ratio counts.
+const ROUNDS: usize = 3;
+
 pub fn bench(folder: &TempDir) {
     let files = CLUSTERS.map(|(nodes, seed)| {
         let busy = BusyCluster { nodes, percent_full: 70, seed };
@@ -39,8 +42,10 @@ pub fn bench(folder: &TempDir) {
         let words: Vec<&str> = question.split(' ').collect();
         let (mut cells, mut lines) = (Vec::new(), 0);
         for [healthy, damaged] in &files {
-            let (before, after) =
-                (growth::measure(&words, healthy), growth::measure(&words, damaged));
+            let mut rounds =
+                [(); ROUNDS].map(|()| [healthy, damaged].map(|file| growth::measure(&words, file)));
+            rounds.sort_by(|a, b| time_ratio(*a).total_cmp(&time_ratio(*b)));
+            let [before, after] = rounds[ROUNDS / 2];
             cells.push(describe(before, after));
             lines = lines.max(after.lines);
         }
@@ -49,7 +54,11 @@ pub fn bench(folder: &TempDir) {
     println!();
 }
 
+fn time_ratio([healthy, damaged]: [Usage; 2]) -> f64 {
+    damaged.seconds / healthy.seconds
+}
+
 fn describe(healthy: Usage, damaged: Usage) -> String {
-    let (time, memory) = (damaged.seconds / healthy.seconds, damaged.megabytes / healthy.megabytes);
+    let (time, memory) = (time_ratio([healthy, damaged]), damaged.megabytes / healthy.megabytes);
     format!("{time:.1} ({:.2} s), {memory:.1}", damaged.seconds)
 }

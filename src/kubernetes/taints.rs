@@ -22,6 +22,13 @@ pub(crate) enum Temporary {
     Removal,
 }
 
+/// Returns whether a taint is `NoExecute`, and not that of an unready or unreachable node. Those
+/// disappear when the node recovers, and nothing starts there until then.
+pub(crate) fn evicts_from_working_node(taint: &Taint) -> bool {
+    taint.effect == "NoExecute"
+        && !matches!(taint.key.strip_prefix(CONDITION_PREFIX), Some("not-ready" | "unreachable"))
+}
+
 /// Returns why the taint with this key is temporary, or `None` if it is not.
 pub(crate) fn classify(key: &str) -> Option<Temporary> {
     match key {

@@ -55,9 +55,9 @@ pub(super) fn rows(context: &FailureContext<'_>) -> Vec<RecoveryRow> {
     for (key, lost) in daemon_sets {
         let pods = context.model.baseline.workload_pods(&key);
         let ready = pods.iter().flat_map(|workload| &workload.pods).filter(|member| {
-            let pod = context.model.baseline.pod(member.index);
-            let is_lost = || context.nodes.iter().any(|node| pod.node() == Some(node));
-            member.ready && (context.model.baseline.is_kubelet_reachable(pod) || is_lost())
+            let node = || context.model.baseline.pod(member.index).node();
+            let is_lost = || context.nodes.iter().any(|failed| node() == Some(failed));
+            member.ready && (member.is_kubelet_reachable || is_lost())
         });
         let before = saturating_i64(ready.count()).max(lost);
         rows.push(row(context, key, [before, before - lost], RecoveryCause::DaemonSet));

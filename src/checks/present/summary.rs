@@ -132,6 +132,13 @@ fn is_down(snapshot: &Snapshot, key: &WorkloadKey) -> bool {
     if key.kind == WorkloadKind::Job || !has_all_pods {
         return false;
     }
+    // Each dead node asks about all DaemonSets, and those have many pods.
+    if key.kind == WorkloadKind::DaemonSet
+        && let Some(set) = snapshot.daemon_sets.find(&key.namespace, &key.name)
+        && set.status.number_ready > 1
+    {
+        return false;
+    }
     let workload = WorkloadPods::find(snapshot, key);
     workload.ready == 0 && workload.has_stuck_member()
 }

@@ -24,6 +24,8 @@ fn candidate_patches(rollout: &Rollout, predicted: &Predicted) -> Vec<Patch> {
     };
     match (predicted.strategy, stall) {
         (Strategy::Paused, _) => vec![Patch::Resume],
+        // No strategy repairs its template.
+        (_, Stall::Broken(_)) => Vec::new(),
         _ if predicted.is_hopeless || is_second_cluster(rollout) => Vec::new(),
         // KServe forces a full surge on the rolling workers of a predictor with several nodes.
         (Strategy::Rolling { .. }, _)

@@ -3,17 +3,11 @@
 //! corresponding taints, which a pod may tolerate.
 
 use super::StartupObstacle;
-use crate::cluster::objects::Node;
-use crate::kubernetes::scheduling::{NodeSet, Placement};
+use crate::kubernetes::scheduling::Placement;
 
 /// Returns the nodes whose Ready condition is present and not true.
 pub(super) fn obstacles(placement: &Placement<'_>) -> Option<StartupObstacle> {
-    // Live nodes get a Ready condition quickly, but manifests may omit it.
-    let has_ready_condition =
-        |node: &Node| node.status.conditions.iter().any(|condition| condition.kind == "Ready");
-    let not_ready = NodeSet::first_n(placement.node_count()).split(placement.ready_nodes()).0;
-    let nodes: NodeSet =
-        not_ready.iter().filter(|node| has_ready_condition(placement.node(*node).node())).collect();
+    let nodes = placement.down_nodes().clone();
     (!nodes.is_empty()).then(|| StartupObstacle {
         nodes,
         certain: true,
@@ -25,6 +19,7 @@ pub(super) fn obstacles(placement: &Placement<'_>) -> Option<StartupObstacle> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::kubernetes::scheduling::NodeSet;
     use crate::kubernetes::scheduling::testing::cluster;
 
     fn node_with_status(name: &str, status: &str) -> String {

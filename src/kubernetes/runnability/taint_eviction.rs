@@ -8,11 +8,7 @@ use std::collections::BTreeMap;
 use super::StartupObstacle;
 use crate::cluster::objects::Taint;
 use crate::kubernetes::scheduling::{DisplayTaint, IncomingPod, NodeSet, Placement};
-
-/// Taints of an unready or unreachable node. They are ignored because they disappear when the node
-/// recovers, and nothing starts there until then.
-const NODE_HEALTH_TAINTS: [&str; 2] =
-    ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
+use crate::kubernetes::taints::evicts_from_working_node;
 
 /// Returns the nodes from which a taint would evict the pod.
 pub(super) fn obstacles(
@@ -22,9 +18,7 @@ pub(super) fn obstacles(
     let mut evictions: BTreeMap<(i64, String), NodeSet> = BTreeMap::new();
     for node in placement.no_execute_nodes().iter() {
         let taints = placement.node(node).node().spec.taints.iter();
-        let evicting = taints.filter(|taint| {
-            taint.effect == "NoExecute" && !NODE_HEALTH_TAINTS.contains(&taint.key.as_str())
-        });
+        let evicting = taints.filter(|taint| evicts_from_working_node(taint));
         if let Some((seconds, taint)) = evicting
             .filter_map(|taint| {
                 Some((tolerated_seconds(placement, incoming, taint)?.max(0), taint))

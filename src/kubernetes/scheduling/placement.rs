@@ -18,6 +18,7 @@ use crate::kubernetes::label_index::LabelIndex;
 use crate::kubernetes::node_defects;
 use crate::kubernetes::node_lifecycle::NodeHealth;
 use crate::kubernetes::versions::{KubernetesVersion, NUMERIC_TOLERATIONS};
+use crate::kubernetes::{health, taints};
 
 use super::inter_pod_affinity::AntiAffinityIndex;
 use super::load::{Load, NodesByFreeCapacity};
@@ -42,11 +43,13 @@ pub(super) struct InitialState<'a> {
     pub(super) domain_numbers: Cache<HashMap<String, Arc<scores::DomainNumbers>>>,
     /// Nodes that are Ready.
     pub(super) ready: NodeSet,
+    /// Nodes whose Ready condition is present and not true. A manifest may omit it.
+    down: NodeSet,
     /// Names of nodes whose kubelet is unreachable.
     unreachable: HashSet<&'a str>,
     /// Nodes that are cordoned in the snapshot.
     pub(super) cordoned: NodeSet,
-    /// Nodes with a `NoExecute` taint.
+    /// Nodes with a `NoExecute` taint that is not about their health.
     pub(super) no_execute: NodeSet,
     /// Nodes that are being deleted.
     pub(super) deleted: NodeSet,
@@ -173,6 +176,7 @@ impl<'a> Placement<'a> {
             nodes_by_image: OnceLock::new(),
             defective_nodes: OnceLock::new(),
             ready: nodes_where(&|node| node.node.is_ready()),
+            down: nodes_where(&|node| health::is_down(node.node)),
             unreachable: nodes
                 .iter()
                 .filter(|node| !node.node.is_reachable())
@@ -184,7 +188,7 @@ impl<'a> Placement<'a> {
                 node.node.spec.taints.iter().any(|taint| taint.effect == "PreferNoSchedule")
             }),
             no_execute: nodes_where(&|node| {
-                node.node.spec.taints.iter().any(|taint| taint.effect == "NoExecute")
+                node.node.spec.taints.iter().any(taints::evicts_from_working_node)
             }),
             decisions: Cache::default(),
             changed_decisions: Cache::default(),
@@ -275,12 +279,17 @@ impl<'a> Placement<'a> {
         self.initial.unreachable.contains(node)
     }
 
+    /// Returns the nodes that are NotReady.
+    pub(crate) fn down_nodes(&self) -> &NodeSet {
+        &self.initial.down
+    }
+
     /// Returns the nodes that are cordoned in the snapshot.
     pub(crate) fn initially_cordoned(&self) -> &NodeSet {
         &self.initial.cordoned
     }
 
-    /// Returns the nodes with a `NoExecute` taint.
+    /// Returns the nodes with a `NoExecute` taint that is not about their health.
     pub(crate) fn no_execute_nodes(&self) -> &NodeSet {
         &self.initial.no_execute
     }

@@ -9,7 +9,7 @@ use std::{fmt, slice};
 use crate::cluster::objects::{Pod, PodTemplate, from_json};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::gap::{Gap, GapClass};
-use crate::kubernetes::scheduling::Placement;
+use crate::kubernetes::scheduling::{Placement, requests};
 use crate::kubernetes::workloads::WorkloadKey;
 
 use crate::simulation::rollout::{
@@ -49,7 +49,13 @@ pub(crate) fn requested(
 
 /// Compares the fields of templates that snapshots hold, as the API server stores them.
 pub(crate) fn same_template(one: &PodTemplate, other: &PodTemplate) -> bool {
-    one == other || stored(one) == stored(other)
+    // Most revisions differ in an image or a request, which is much cheaper to compare.
+    let (spec, other_spec) = (&one.spec, &other.spec);
+    let mut containers = spec.containers.iter().zip(other_spec.containers.iter());
+    one == other
+        || containers.all(|(own, other)| own.image == other.image)
+            && requests(spec) == requests(other_spec)
+            && stored(one) == stored(other)
 }
 
 fn stored(template: &PodTemplate) -> Option<serde_json::Value> {

@@ -11,7 +11,9 @@ use crate::cluster::ids::{NodeId, PodId};
 use crate::cluster::objects::{Condition, Pod, PodStatus};
 use crate::cluster::snapshot::Snapshot;
 use crate::kubernetes::new_pod::{self, NewPod};
-use crate::kubernetes::scheduling::{self, Decision, IncomingPod, Occupant, Placement};
+use crate::kubernetes::scheduling::{
+    self, Decision, IncomingPod, Occupant, Placement, PreparedPod,
+};
 use crate::kubernetes::workloads::{self, WorkloadKey, replica_set};
 use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::eviction::model::{Effort, PodTemplates};
@@ -119,7 +121,8 @@ fn bind_first_pods(baseline: &Baseline<'_>, seed: usize) -> Vec<(PodId, Pod)> {
 }
 
 fn pick_node(placement: &Placement<'_>, pod: &Pod, seed: usize) -> Option<NodeId> {
-    let decisions = scheduling::decide_all(placement, &IncomingPod::from_pod(pod));
+    let decisions =
+        scheduling::feasible_nodes(placement, &PreparedPod::new(&IncomingPod::from_pod(pod)));
     let nodes = decisions.get(&Decision::Fits)?;
     nodes.iter().nth(seed.checked_rem(nodes.len())?)
 }

@@ -59,6 +59,7 @@ pub struct WorkloadPod {
     pub ready: bool,
     /// Whether the pod is bound to a node.
     pub bound: bool,
+    pub is_kubelet_reachable: bool,
 }
 
 /// The pods of one namespace by workload, PDB and Service port. Entries are computed on first use,
@@ -73,12 +74,6 @@ struct MembershipCache {
     /// By the addresses of the Service and its port.
     routes: Cache<HashMap<[usize; 2], PodIds>>,
     rejected_pods: OnceLock<Arc<[RejectedPods]>>,
-}
-
-impl WorkloadPod {
-    fn new(index: PodId, pod: &Pod) -> Self {
-        Self { index, ready: pod.is_ready(), bound: pod.node().is_some() }
-    }
 }
 
 impl<'a> Baseline<'a> {
@@ -134,7 +129,8 @@ impl<'a> Baseline<'a> {
         }
         for pod in pods {
             let (old, new) = (self.placement.snapshot().pods.at(*pod), snapshot.pods.at(*pod));
-            if !same_memberships(old, new) {
+            let is_unreachable = |pod: &Pod| self.placement.is_unreachable(&pod.node_name);
+            if !same_memberships(old, new) || is_unreachable(old) != is_unreachable(new) {
                 members.remove(&*new.metadata.namespace);
             }
             if pending::is_schedulable(old) || pending::is_schedulable(new) {
@@ -187,8 +183,14 @@ impl<'a> Baseline<'a> {
             let rest = std::iter::from_fn(|| owned.next_if(|(.., other)| *other == reference));
             let all = std::iter::once((first, pod)).chain(rest.map(|(index, pod, _)| (index, pod)));
             let active = all.filter(|(_, pod)| workloads::replica_set::is_active(pod));
-            let members: Vec<WorkloadPod> =
-                active.map(|(index, pod)| WorkloadPod::new(index, pod)).collect();
+            let members: Vec<WorkloadPod> = active
+                .map(|(index, pod)| WorkloadPod {
+                    index,
+                    ready: pod.is_ready(),
+                    bound: pod.node().is_some(),
+                    is_kubelet_reachable: self.is_kubelet_reachable(pod),
+                })
+                .collect();
             let Some(key) = workloads::resolve_owner(self.snapshot(), pod).workload_key(namespace)
             else {
                 continue;

@@ -400,7 +400,9 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
                 }
             }
             members.sort_unstable_by_key(|(member, ..)| member.index);
-            for (WorkloadPod { index, ready, bound }, workload, controller) in members {
+            for (WorkloadPod { index, ready, bound, is_kubelet_reachable }, workload, controller) in
+                members
+            {
                 let pod = self.scope.baseline.pod(index);
                 let candidate = self.scope.candidate_of(pod);
                 let controller =
@@ -409,7 +411,7 @@ impl<'p, 'a> OwnerPass<'p, 'a> {
                 let leaving = leaving.filter(|candidate| self.scope.may_be_removed(candidate));
                 let readiness = match leaving {
                     Some(candidate) => candidate.readiness,
-                    None if !self.scope.baseline.is_kubelet_reachable(pod) => Readiness::Unready,
+                    None if !is_kubelet_reachable => Readiness::Unready,
                     None if ready => Readiness::Ready,
                     None => Readiness::of(self.scope.snapshot, pod),
                 };
