@@ -78,6 +78,11 @@ impl Findings {
         }
     }
 
+    /// Rewords each finding, and keeps their order.
+    pub(crate) fn reword(&mut self, edit: impl FnMut(&mut Finding)) {
+        self.list.iter_mut().for_each(edit);
+    }
+
     /// Serializes only the list, for a table whose verdict comes from its rows.
     pub(crate) fn serialize_list<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         self.list.serialize(serializer)

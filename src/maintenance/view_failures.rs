@@ -113,8 +113,13 @@ impl Failures {
         all.faults = Faults::new(&view.findings);
         all.faults.claim_unrepaired(&mut all.outages);
         if let Some(repaired) = all.faults.repair(snapshot) {
-            let mut affected = all.outcomes.keys().cloned().collect();
-            all.faults.retain_affected(snapshot, &mut affected);
+            let unclaimed = all.outages.iter().filter(|outage| !outage.needs_repair());
+            let unclaimed: BTreeSet<_> =
+                unclaimed.map(|outage| (outage.code, &outage.object)).collect();
+            let counts = |problem: &Problem| unclaimed.contains(&(problem.code, &problem.object));
+            let mut affected =
+                all.faults.affected_events(snapshot, &all.outcomes, all.faults.is_unsafe(), counts);
+            affected.extend(failures_of_few_replicas(&repaired, view));
             let evaluator = Evaluator::new(options, install, None);
             let after = evaluator.evaluate_with_limits(&repaired, &affected);
             let compared = all.outages.iter_mut().filter(|outage| {
@@ -253,6 +258,17 @@ impl Failures {
         }
         SimulatedProblems { outcomes: self.outcomes, covered: outages, covers_release: false }
     }
+}
+
+/// Returns the failures that decide whether a lack of replicas is a limit.
+fn failures_of_few_replicas(snapshot: &Snapshot, view: &PlacementStatus) -> Vec<Event> {
+    let mut events = Vec::new();
+    for finding in view.findings.iter().filter(|finding| finding.code == Code::BelowHaReplicas) {
+        let key = causes::workload_key(&finding.object);
+        let nodes = lasting::pods_of(snapshot, &key).filter_map(|pod| pod.node());
+        events.extend(nodes.map(|node| Event::Failure(vec![node.to_owned()])));
+    }
+    events
 }
 
 fn covered_outages(

@@ -1,6 +1,6 @@
 //! Gives a prediction that waits for a broken workload the cause and the repair of that fault.
 //!
-//! The checks of drains and rollouts only name the pod, because they run many times in a search.
+//! The checks of the events only name the pod, because they run many times in a search.
 
 use std::cell::LazyCell;
 
@@ -24,10 +24,16 @@ use super::remedies;
 use super::risks::causes::{self, EventInfo};
 
 fn awaits_repair(finding: &Finding) -> bool {
-    matches!(finding.code, Code::PdbBlocksDrain | Code::ReplicaNeverReady | Code::RolloutStalls)
-        && finding.remedy.timing == RemedyTiming::First
-        && finding.remedy.broken_object.is_none()
-        && finding.fix.is_none()
+    let broken = finding.remedy.broken_object.as_deref();
+    match finding.code {
+        Code::QuorumLost => broken.is_some(),
+        Code::PdbBlocksDrain | Code::ReplicaNeverReady | Code::RolloutStalls => {
+            finding.remedy.timing == RemedyTiming::First
+                && broken.is_none_or(|broken| *broken == finding.object)
+                && finding.fix.is_none()
+        }
+        _ => false,
+    }
 }
 
 pub(super) fn advise(findings: &mut Findings, context: FixContext<'_>, kubectl: &CommandBuilder) {
@@ -36,10 +42,18 @@ pub(super) fn advise(findings: &mut Findings, context: FixContext<'_>, kubectl: 
         LazyCell::new(|| ClusterFacts::new(snapshot, context.installs.first(), kubectl, false));
     let event = EventInfo::new(EventKind::CurrentState, &[]);
 
-    let mut all = findings.take();
-    for finding in all.iter_mut().filter(|finding| awaits_repair(finding)) {
+    findings.reword(|finding| {
+        if !awaits_repair(finding) {
+            return;
+        }
         let key = causes::workload_key(&causes::problem(snapshot, event, finding.clone()).subject);
-        let Some((why, advice)) = present::workloads::repair_of(&facts, &key) else { continue };
+        let Some((root, why, advice)) = present::workloads::repair_of(&facts, &key) else {
+            return;
+        };
+        // Drains and rollouts name such a node themselves.
+        if root.kind == "Node" && finding.code != Code::QuorumLost {
+            return;
+        }
         let repair = match &advice.fix {
             Some(fix) => remedies::from_fix(fix, kubectl),
             None => advice.remedy,
@@ -51,8 +65,7 @@ pub(super) fn advise(findings: &mut Findings, context: FixContext<'_>, kubectl: 
         };
         let remedy = Remedy { text, timing: RemedyTiming::First, ..repair };
         *finding = finding.clone().with_remedy(remedy).with_fault(&why);
-    }
-    findings.extend(all);
+    });
 
     // The pods that a webhook rejects get the repair of its outage, such as a scale-up from 0.
     let outages = LazyCell::new(|| present::backends::all_outages(&facts));

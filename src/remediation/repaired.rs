@@ -108,14 +108,41 @@ impl Faults {
         if nodes.is_empty() { None } else { Self(others).repair(snapshot) }
     }
 
-    /// Keeps the events to evaluate again. A large cluster always has some broken applications, and
-    /// for those it keeps only the events that stop their pods or their storage.
-    pub(crate) fn retain_affected(&self, snapshot: &Snapshot, events: &mut BTreeSet<Event>) {
-        if snapshot.pods.loaded().len() <= SMALL_CLUSTER
-            || !self.origins().all(|origin| origin.is_isolated)
-        {
-            return;
+    pub(crate) fn is_unsafe(&self) -> bool {
+        self.0.iter().any(|fault| fault.affects_verdict() && fault.severity == Severity::Unsafe)
+    }
+
+    /// Returns the events to evaluate again after the repair.
+    ///
+    /// If the verdict `is_unsafe` already, no hidden problem is worse. The events are then needed only
+    /// to find out which of the problems that `counts` follow from a fault.
+    pub(crate) fn affected_events(
+        &self,
+        snapshot: &Snapshot,
+        outcomes: &Outcomes,
+        is_unsafe: bool,
+        counts: impl Fn(&Problem) -> bool,
+    ) -> BTreeSet<Event> {
+        let is_small = snapshot.pods.loaded().len() <= SMALL_CLUSTER;
+        let broken: BTreeSet<&ObjectRef> =
+            self.origins().flat_map(|origin| &origin.workloads).collect();
+        let may_follow = |problem: &Problem| {
+            let is_own = lies_in_layout(problem.cause) && !broken.contains(&problem.subject);
+            counts(problem) && !problem.needs_repair() && (is_small || !is_own)
+        };
+        let open = outcomes.iter().filter(|(event, problems)| {
+            !is_unsafe || is_small && event.node().is_some() || problems.iter().any(may_follow)
+        });
+        let mut events = open.map(|(event, _)| event.clone()).collect();
+        if !is_small && self.origins().all(|origin| origin.is_isolated) {
+            self.retain_affected(snapshot, &mut events);
         }
+        events
+    }
+
+    /// A large cluster always has some broken applications. This keeps only the events that stop
+    /// their pods or their storage.
+    fn retain_affected(&self, snapshot: &Snapshot, events: &mut BTreeSet<Event>) {
         let on_nfs: BTreeSet<_> = providers::users_of_nfs(snapshot).map(|pod| pod.key()).collect();
         let mut affected = BTreeSet::new();
         for key in self.origins().flat_map(broken_workloads) {
@@ -190,11 +217,19 @@ impl Faults {
         let remedy = &problem.finding.remedy;
         self.0.iter().filter(|fault| fault.affects_verdict()).find(|fault| {
             match fault.origin.as_deref() {
+                Some(origin)
+                    if remedy
+                        .broken_object
+                        .as_ref()
+                        .is_some_and(|own| origin.workloads.contains(own)) =>
+                {
+                    true
+                }
                 Some(Origin { fault: Fault::NodeCondition, object, .. }) => {
                     remedy.spare_node.as_ref() == Some(&object.name)
                 }
                 Some(Origin {
-                    fault: Fault::NoBackend | Fault::NotCreated | Fault::Image,
+                    fault: Fault::NodeDown | Fault::NoBackend | Fault::NotCreated | Fault::Image,
                     object,
                     ..
                 }) => remedy.broken_object.as_deref() == Some(object),
@@ -269,6 +304,14 @@ fn broken_workloads(origin: &Origin) -> impl Iterator<Item = WorkloadKey> {
     objects.iter().map(causes::workload_key)
 }
 
+/// Returns whether a workload that has all its pods has this problem whatever else is broken.
+fn lies_in_layout(cause: Cause) -> bool {
+    matches!(
+        cause,
+        Cause::OneReplica | Cause::SharedNode | Cause::NeedsFencing | Cause::RolloutStrategy
+    )
+}
+
 /// Returns whether a problem follows from the pods that these findings of its workload miss.
 fn follows_from(problem: &Problem, faults: &[&Finding]) -> bool {
     let is_short = faults
@@ -281,7 +324,9 @@ fn follows_from(problem: &Problem, faults: &[&Finding]) -> bool {
             .iter()
             .any(|fault| fault.code == Code::PdbHoldsPods && fault.object == problem.object),
         (Code::LocalData, _) => false,
-        (Code::WebhookSingleEndpoint, _) => is_short,
+        (Code::WebhookSingleEndpoint, _) | (Code::FailureFewerReplicas, Cause::NeedsFencing) => {
+            is_short
+        }
         (_, Cause::NoRoom | Cause::SpreadCountsFailedNode) => is_short,
         // Any other cause, such as a shared node, holds with all pods, too.
         (

@@ -21,6 +21,7 @@ trials! {
     each_drain_does_not_scan_the_namespace_for_each_finding,
     many_pending_pods_do_not_slow_down_a_plan,
     an_incident_neither_slows_down_nor_lengthens_an_answer,
+    a_stalled_rollout_joins_the_risk_of_its_fault_in_a_large_cluster,
     a_large_cluster_gets_enough_runs_to_break_a_zone_spread,
     name_output_skips_the_search_for_a_fix,
     a_long_plan_says_where_its_search_ends,
@@ -119,6 +120,28 @@ fn an_incident_neither_slows_down_nor_lengthens_an_answer() {
         let page = String::from_utf8(output.stdout).unwrap();
         assert!(page.lines().count() <= 60, "{page}");
     }
+}
+
+fn a_stalled_rollout_joins_the_risk_of_its_fault_in_a_large_cluster() {
+    let busy = BusyCluster { nodes: 200, percent_full: 70, seed: 1 };
+    let objects = incident::apply(busy.objects().collect(), busy.seed, true);
+    // A view simulates the repair only up to this size.
+    assert!(objects.iter().filter(|object| object["kind"] == "Pod").count() > 5000);
+    let file = NamedTempFile::new().unwrap();
+    cluster::write_list(objects.into_iter(), BufWriter::new(&file)).unwrap();
+
+    let document = run_to_document(plugin_command(&["verify"], &file));
+    let mut causes = Vec::new();
+    for risk in document["risks"].as_array().unwrap() {
+        let mut problems = risk["problems"].as_array().unwrap().iter();
+        if problems.any(|problem| problem["code"] == "rollout-stalls") {
+            causes.push(risk["cause"].as_str().unwrap());
+        }
+    }
+    assert!(
+        causes.contains(&"node-not-ready") && !causes.contains(&"rollout-stalls"),
+        "{causes:?}"
+    );
 }
 
 /// Three replicas over three zones can end in two of them, whatever else the cluster runs.

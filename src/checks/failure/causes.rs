@@ -310,6 +310,14 @@ fn explain_pending_pod<'a>(
     {
         return explain(Cause::NodeSelector, Constraint::NodeAffinity.describe("no node"));
     }
+    // The return of its node does not help a pod that no longer selects it.
+    if let Some(old) = state.replacements[id].replaces.map(|old| &context.model.candidates[old])
+        && let Some(node) = old.pod.node().and_then(|name| snapshot.nodes.find("", name))
+        && !selectors::selects_node(&old.pod.spec, node)
+        && !selectors::selects_node(pod.spec, node)
+    {
+        return explain(Cause::NodeSelector, Constraint::NodeAffinity.describe("no other node"));
+    }
 
     let refusals = unplaced.refusals();
     if let Some(why) = &refusals.doubt {

@@ -373,9 +373,11 @@ fn advise_on_quorum(context: &FailureContext<'_>, finding: Finding, row: &Recove
         let text = format!("spread the pods of {name} so that no majority of them fails together");
         return finding.with_remedy(Remedy::new(text));
     }
+    let step = Remedy::new(format!("get all pods of {name} Ready, then check again"));
+    let broken_object = Some(Box::new(finding.object.clone()));
     finding
         .because(format!("only {before} of its pods are Ready now"))
-        .with_remedy(Remedy::new(format!("get all pods of {name} Ready, then check again")))
+        .with_remedy(Remedy { broken_object, ..step })
 }
 
 fn describe_spot_node(context: &FailureContext<'_>) -> Option<String> {

@@ -8,7 +8,7 @@ use crate::checks::standing::facts::ClusterFacts;
 use crate::checks::{new_finding, object_ref, workload_ref};
 use crate::cluster::objects::{Pod, WorkloadKind};
 use crate::document::codes::Code;
-use crate::document::finding::{Advice, Certainty, Finding, Severity};
+use crate::document::finding::{Advice, Certainty, Finding, ObjectRef, Severity};
 use crate::document::origin::Fault;
 use crate::document::phrasing::singular_or_plural;
 use crate::document::placement::ReplicaState;
@@ -157,12 +157,15 @@ pub(crate) fn outage(facts: &ClusterFacts<'_>, key: &WorkloadKey) -> Option<Find
     Some(state.cause()?.explain(finding, slice::from_ref(key)))
 }
 
-/// Returns why a workload is stuck, as a clause, and the step that repairs it. The advice for a
-/// prediction already names the nodes that have to return.
-pub(crate) fn repair_of(facts: &ClusterFacts<'_>, key: &WorkloadKey) -> Option<(String, Advice)> {
+/// Returns the object that keeps a workload stuck, the reason as a clause, and the repair.
+pub(crate) fn repair_of(
+    facts: &ClusterFacts<'_>,
+    key: &WorkloadKey,
+) -> Option<(ObjectRef, String, Advice)> {
     let state = WorkloadState { facts, workload: WorkloadPods::against_spec(facts.snapshot, key) };
-    let cause = state.cause().filter(|cause| cause.is_stuck && cause.object.kind != "Node")?;
-    Some((cause.describe(None), cause.advice))
+    let cause = state.cause().filter(|cause| cause.is_stuck)?;
+    let why = cause.describe(None);
+    Some((cause.object, why, cause.advice))
 }
 
 /// Rewords the finding about a leader without a standby, if its other replicas are stuck.

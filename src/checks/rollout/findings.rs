@@ -166,7 +166,7 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
             format!("raise {resource} in quota {quota}, or lower revisionHistoryLimit to delete old revisions")
         }
         Stall::Refused(_) => "change the pod template, or what rejects it".to_owned(),
-        Stall::Webhook(name, _) if awaited_service(snapshot, stall).is_some_and(|service| is_missing(&service)) => {
+        Stall::Webhook(name, _) if service_of_webhook(snapshot, name).is_some_and(|service| is_missing(&service)) => {
             format!("restore the Service of webhook {name}, or delete the webhook if it was uninstalled")
         }
         Stall::Webhook(name, _) => format!("bring up the pods that serve webhook {name}. An exemption from it also works, but skips its checks"),
@@ -198,13 +198,26 @@ pub(crate) fn manual_remedy(snapshot: &Snapshot, workload: &Workload, stall: &St
     }
 }
 
-/// Returns the Service of the webhook that a rollout waits for.
-pub(crate) fn awaited_service(snapshot: &Snapshot, stall: &Stall) -> Option<Box<ObjectRef>> {
-    let Stall::Webhook(name, _) = stall else { return None };
+/// Returns the node, the workload or the Service for whose repair a rollout waits.
+pub(crate) fn awaited_object(
+    snapshot: &Snapshot,
+    key: &WorkloadKey,
+    stall: &Stall,
+) -> Option<Box<ObjectRef>> {
+    let object = match stall {
+        Stall::DeadNode { node, .. } => object_ref("Node", "", node),
+        Stall::Webhook(name, _) => service_of_webhook(snapshot, name)?,
+        _ if stall.awaits_repair() => workload_ref(key),
+        _ => return None,
+    };
+    Some(Box::new(object))
+}
+
+fn service_of_webhook(snapshot: &Snapshot, name: &str) -> Option<ObjectRef> {
     let (all, _) = admission::all_webhooks(snapshot);
-    let configured = all.iter().find(|configured| configured.webhook.name == *name)?;
+    let configured = all.iter().find(|configured| configured.webhook.name == name)?;
     let service = configured.webhook.client_config.service.as_ref()?;
-    Some(Box::new(object_ref("Service", &service.namespace, &service.name)))
+    Some(object_ref("Service", &service.namespace, &service.name))
 }
 
 /// Reports a certain crash loop in a rollout that may finish nevertheless. `stall` has the remedy.
@@ -394,6 +407,8 @@ impl Assessment<'_> {
             ));
         if predicted.crash_loop.is_some() {
             finding.cause = Some(Cause::Other(Code::HostPortCollision));
+        } else if stall.is_from_lost_label() {
+            finding.cause = Some(Cause::NoRoom);
         } else if search::is_second_cluster(rollout) {
             finding = finding.with_fact(
                 "KubeRay starts a second cluster, and keeps the old one until that serves",
@@ -427,7 +442,7 @@ impl Assessment<'_> {
         }
         let manual =
             if stall.awaits_repair() { Remedy::repair(manual) } else { Remedy::new(manual) };
-        let manual = Remedy { broken_object: awaited_service(self.snapshot, stall), ..manual };
+        let manual = Remedy { broken_object: awaited_object(self.snapshot, &key, stall), ..manual };
         Some(finding.with_remedy(advice.unwrap_or_else(|| manual.into())))
     }
 

@@ -76,7 +76,7 @@ pub(crate) use change::{
 pub(crate) use coverage::oversize_gap;
 pub(crate) use coverage::rollout_coverage;
 pub(crate) use findings::{
-    advice_for_cause, awaited_service, describe_spread_violation, manual_remedy,
+    advice_for_cause, awaited_object, describe_spread_violation, manual_remedy,
 };
 use search::PatchedRollout;
 pub(crate) use side_effects::VERSION_LABELS;

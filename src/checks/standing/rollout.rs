@@ -6,13 +6,14 @@ use std::collections::BTreeMap;
 use crate::checks::acceptance::WORKER_ROLLOUT_STEP;
 use crate::checks::rollout::search::{self, PatchedRollout};
 use crate::checks::rollout::{
-    advice_for_cause, awaited_service, describe_spread_violation, manual_remedy,
+    advice_for_cause, awaited_object, describe_spread_violation, manual_remedy,
 };
 use crate::checks::standing::spread::allows_one_replica_per_node;
 use crate::checks::{new_finding, object_ref, saturating_i64};
 use crate::cluster::objects::{DaemonSet, Deployment, Pod, WorkloadKind};
 use crate::document::codes::Code;
 use crate::document::finding::{Advice, Certainty, Finding, Remedy, Severity};
+use crate::document::risk::Cause;
 use crate::fixes::Cost;
 use crate::fixes::recommended::{self, Recommended};
 use crate::fixes::strategy::{self, Patch};
@@ -272,8 +273,10 @@ fn stall_remedy(facts: &ClusterFacts<'_>, next: &NextRollout) -> Advice {
     let manual = next.stall.as_ref().map(|it| manual_remedy(facts.snapshot, workload, it));
     let manual = manual.unwrap_or_default();
     let Some(PatchedRollout { patch, result }) = &next.fix else {
-        let broken_object =
-            next.stall.as_ref().and_then(|stall| awaited_service(facts.snapshot, stall));
+        let broken_object = next
+            .stall
+            .as_ref()
+            .and_then(|stall| awaited_object(facts.snapshot, &workload.key(), stall));
         return Remedy { broken_object, ..Remedy::new(manual) }.into();
     };
     let cost = match result.goes_down {
@@ -311,6 +314,9 @@ pub(crate) fn check_stalled_rollout(facts: &ClusterFacts<'_>) -> Vec<Finding> {
                     .with_remedy(remedy)
             }
         };
+        if next.stall.as_ref().is_some_and(Stall::is_from_lost_label) {
+            finding.cause = Some(Cause::NoRoom);
+        }
         if matches!(next.predicted.strategy, rollout::Strategy::Rolling { unavailable: 0, .. }) {
             finding =
                 finding.with_fact("maxUnavailable 0: no old pod stops before a new one is Ready");

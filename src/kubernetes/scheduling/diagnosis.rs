@@ -22,7 +22,7 @@ use super::{
 pub(crate) enum Unplaced {
     /// No node has this label. `None` if each label exists, but no node has them all.
     MissingLabel(Option<String>),
-    /// No node suits the pod, and the nodes of its peers have lost this label.
+    /// The nodes of its peers have lost this label.
     LostLabel {
         label: String,
         nodes: Vec<String>,
@@ -239,6 +239,7 @@ impl<'q> UnplacedPod<'q, '_> {
             }
             _ => None,
         };
+        let blamed = blamed.or_else(|| self.lost_label(|node| self.would_return_to(node)));
         let diagnosis = blamed.map(Diagnosis::Object).unwrap_or_else(|| Diagnosis::Rule {
             constraint,
             nodes: self.nodes_where(&refusals, |_, _| true),
@@ -255,7 +256,7 @@ impl<'q> UnplacedPod<'q, '_> {
             let names = gone.iter().map(|id| self.placement.node(*id).name().to_owned());
             return Some(Unplaced::NamedNodes(names.collect()));
         }
-        if let Some(lost) = self.lost_label() {
+        if let Some(lost) = self.lost_label(|_| true) {
             return Some(lost);
         }
         let is_absent = |(key, values): &(&str, Vec<&str>)| {
@@ -268,10 +269,10 @@ impl<'q> UnplacedPod<'q, '_> {
     }
 
     /// Finds a label that the pod requires, and that the nodes of its peers had when they took them.
-    fn lost_label(&self) -> Option<Unplaced> {
+    fn lost_label(&self, counts: impl Fn(&Node) -> bool) -> Option<Unplaced> {
         selectors::required_node_labels(self.pod.spec).find_map(|required| {
             let (key, values) = &required;
-            let lacks_label = |node: &&Node| {
+            let lacks_label = |node: &Node| {
                 let value = node.metadata.labels.get_str(key);
                 value.is_none_or(|value| !values.is_empty() && !values.contains(&value))
             };
@@ -280,13 +281,22 @@ impl<'q> UnplacedPod<'q, '_> {
                     selectors::required_node_labels(&peer.spec).any(|own| own == required)
                 })
                 .filter_map(|peer| self.placement.snapshot().nodes.find("", peer.node()?))
-                .filter(lacks_label)
+                .filter(|node| lacks_label(node) && counts(node))
                 .map(|node| (&node.metadata.name, node))
                 .collect();
             let actual = hosts.values().next()?.metadata.labels.get_str(key).map(str::to_owned);
             let nodes = hosts.into_keys().cloned().collect();
             Some(Unplaced::LostLabel { label: describe_label(key, values), nodes, actual })
         })
+    }
+
+    /// Returns whether only a node's labels keep the pod from it, now or once the event is over.
+    fn would_return_to(&self, node: &Node) -> bool {
+        let Some(id) = self.placement.node_id(&node.metadata.name) else { return false };
+        let mut spec = PodSpec { node_selector: Default::default(), ..self.pod.spec.clone() };
+        spec.affinity.node_affinity = Default::default();
+        self.gone.contains(id)
+            || !self.is_refused(&PreparedPod::new(&IncomingPod { spec: &spec, ..self.pod }), id)
     }
 
     /// Returns whether a node would take the pod if it had the labels of its `nodeSelector`.

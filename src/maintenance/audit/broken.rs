@@ -39,13 +39,8 @@ pub(super) fn assess(
     faults.claim_unrepaired(outcomes.values_mut().flatten());
     let Some(repaired) = faults.repair(snapshot) else { return problems };
 
-    // No hidden problem is worse than `unsafe`, and the other rollouts have none to blame on a fault.
     let is_unsafe = counted(outcomes, &counts).chain(&problems).any(Problem::is_unsafe);
-    let open = outcomes.iter().filter(|(event, problems)| {
-        !is_unsafe || event.node().is_some() || !problems.iter().all(Problem::needs_repair)
-    });
-    let mut affected = open.map(|(event, _)| event.clone()).collect();
-    faults.retain_affected(snapshot, &mut affected);
+    let affected = faults.affected_events(snapshot, outcomes, is_unsafe, |_| true);
     let after = evaluator.evaluate_with_limits(&repaired, &affected);
     let compared = outcomes.iter_mut().filter(|(event, _)| affected.contains(event));
     faults.claim(compared.flat_map(|(_, problems)| problems), &after);

@@ -43,6 +43,8 @@ pub(crate) fn advise_on_event(
     event: Event,
     findings: &mut Findings,
 ) -> Vec<Risk> {
+    let context = FixContext::new(snapshot, evaluator.install);
+    super::broken_members::advise(findings, context, &evaluator.options.kubectl);
     let problems = events::problems(snapshot, &event, findings.to_vec());
     let occasion = match &event {
         Event::Failure(nodes) => Occasion::One(&format!(

@@ -222,6 +222,10 @@ fn lasting_step(
         {
             return Cure::from_remedy(&unready.finding, &unready.finding.remedy);
         }
+        // The risk names the cause of the rollout, and a failure may have another.
+        Cause::NoRoom if first.lead().code == Code::RolloutStalls => {
+            return advised_step(first, kubectl);
+        }
         _ if let Some(problem) = of_failure => problem.finding.remedy.clone(),
         // The remedy of a drain lasts only for that drain.
         _ if let Some(instead) = &first.lead().finding.remedy.alternative => Remedy::new(instead),

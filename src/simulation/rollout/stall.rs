@@ -208,6 +208,11 @@ impl Stall {
         matches!(self, Self::Broken(_) | Self::UnreadyPod(_) | Self::Terminating(_))
     }
 
+    /// Returns whether a node has lost a label. Drains and failures then share the rollout's risk.
+    pub(crate) fn is_from_lost_label(&self) -> bool {
+        matches!(self, Self::NoNode(NoNode { blamed: Some(blamed), .. }) if matches!(**blamed, Unplaced::LostLabel { .. }))
+    }
+
     /// Returns the facts behind the stall that its message leaves out.
     pub(crate) fn evidence(&self) -> Vec<String> {
         match self {
@@ -429,7 +434,10 @@ impl GroupRun<'_> {
             // With several replicas, stopping an old pod first is simpler than a new toleration.
             let has_patch = old_pods_block && old.len() > 1;
             blamed = (unplaced.blamed_object())
-                .filter(|blamed| !has_patch || matches!(blamed, Unplaced::LostDevices(_)))
+                .filter(|blamed| {
+                    !has_patch
+                        || matches!(blamed, Unplaced::LostDevices(_) | Unplaced::LostLabel { .. })
+                })
                 .map(Box::new);
         }
         let constraint = unplaced.constraint(&answers);

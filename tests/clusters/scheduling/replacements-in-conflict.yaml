@@ -60,7 +60,7 @@ cases:
     document:
       /drain/perNode/0/certainty: certain
       /evictions/0/round: 1
-      /findings/0/remedy/text: 'add or free a node that can run a, then check again. The scheduler says: node(s) didn''t match Pod''s node affinity/selector'
+      /findings/0/remedy/text: correct the node selector or affinity of a, or restore that label on d1
   the second replacement has anti-affinity to the first:
     {ask: [d2], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe]}
   the first replacement has anti-affinity to the second:

@@ -392,7 +392,7 @@ impl<'a> RunState<'a> {
                 self.placement.ready_nodes().contains(node)
                     && replacement.status_updated
                     && self.becomes_ready(model, replacement.controller)
-                    && !self.waits_for_volume(model, replacement.controller, node)
+                    && !self.waits_for_volume(model, replacement, node)
             }
             _ => false,
         }
@@ -429,11 +429,23 @@ impl<'a> RunState<'a> {
     }
 
     /// Returns whether one of a replacement's single-node volumes is still in use on another node.
-    fn waits_for_volume(&self, model: &Model<'a>, controller: ControllerId, node: NodeId) -> bool {
+    fn waits_for_volume(
+        &self,
+        model: &Model<'a>,
+        replacement: &SimulatedPod,
+        node: NodeId,
+    ) -> bool {
+        let controller = replacement.controller;
+        // A Pending pod of a StatefulSet has the controller of a peer, but claims of its own.
+        let mounts = |claim| {
+            let pending = replacement.waiting.map(|id| model.waiting[id].pod);
+            pending.is_none_or(|pod| pod.spec.claim_names().any(|own| own == claim))
+        };
         let entry = &model.controllers[controller];
         let namespace = entry.template.map_or("", |template| template.namespace);
         entry.single_attach_claims.iter().any(|(claim, certain)| {
-            (*certain || model.assumptions.is_worst(GapClass::Nodes))
+            mounts(*claim)
+                && (*certain || model.assumptions.is_worst(GapClass::Nodes))
                 && (self.timeline.attached.contains(&controller)
                     || self.placement.ids().any(|other| {
                         other != node && self.placement.node(other).uses_claim(namespace, claim)
