@@ -1,6 +1,6 @@
 //! Lets broken nodes and pods work again, as after a repair that no command describes.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::objects::{Condition, NodeCondition, Pod, ReplicaSet, WorkloadKind};
 use crate::cluster::snapshot::Snapshot;
@@ -59,10 +59,45 @@ pub(crate) fn recover(
     to_scale.extend(keys.iter().filter(|key| key.kind == WorkloadKind::StatefulSet).cloned());
     create_missing_pods(old, &mut new, &to_scale);
     let _ = scheduler::schedule_without_preemption(&mut new, 0);
+    remove_surge_pods(old, &mut new);
     budgets::recompute_all(&mut new);
     count_ready_replicas(&mut new);
     clear_failed_progress(&mut new, keys);
     new
+}
+
+/// A repaired rollout ends with the desired replicas. If its extra pods stayed, they would hide the
+/// problems of a workload with too few. The pods that were Ready keep their nodes, as after an undo.
+fn remove_surge_pods(old: &Snapshot, new: &mut Snapshot) {
+    let (mut removed, mut counts) = (Vec::new(), BTreeMap::<_, i64>::new());
+    for deployment in old.deployments.loaded() {
+        let key = WorkloadKey::from_deployment(deployment);
+        let desired = workloads::desired_replicas(old, &key).unwrap_or(0);
+        let mut ready = workloads::pods_of(new, &key);
+        ready.retain(|pod| replica_set::is_active(pod) && pod.is_ready());
+        let surplus = ready.len().saturating_sub(usize::try_from(desired).unwrap_or(0));
+        let has_started = |pod: &&Pod| {
+            let (namespace, name) = pod.key();
+            old.pods.find(namespace, name).is_some_and(|before| !before.is_ready())
+        };
+        for pod in ready.into_iter().filter(has_started).take(surplus) {
+            if let Some(owner) = pod.metadata.controller() {
+                *counts.entry((key.namespace.clone(), owner.name.to_string())).or_default() += 1;
+            }
+            removed.push(pod.clone());
+        }
+    }
+    if removed.is_empty() {
+        return;
+    }
+    pods::replace(new, &removed, Vec::new());
+    let sets = counts.into_iter().filter_map(|((namespace, name), count)| {
+        let mut set = new.replica_sets.find(&namespace, &name)?.clone();
+        set.spec.replicas = set.spec.replicas.map(|replicas| (replicas - count).max(0));
+        Some(set)
+    });
+    let sets = sets.collect();
+    new.objects.replica_sets.upsert_all(sets);
 }
 
 /// A pod that cannot be created or scheduled stays missing, which only understates the repair.
