@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::document::finding::Certainty;
+use crate::document::finding::{Certainty, ObjectRef};
 use crate::document::node_failure::{Recovery, RecoveryCause};
 use crate::document::seconds::DurationRange;
 use crate::document::view::View;
@@ -72,6 +72,10 @@ pub struct ComponentPlacement {
 }
 
 impl ComponentPlacement {
+    pub(crate) fn reference(&self) -> ObjectRef {
+        ObjectRef::new(&self.kind, &self.namespace, &self.name)
+    }
+
     /// Returns the loss of the node that runs all Ready replicas, if there is such a node.
     pub(crate) fn node_loss_causing_outage(&self) -> Option<&LossOfNode> {
         self.loss_of_node.iter().find(|loss| self.ready > 0 && loss.left == 0)

@@ -71,10 +71,6 @@ pub(crate) struct Failures {
     unread_volumes: BTreeSet<Gap>,
 }
 
-fn reference(component: &ComponentPlacement) -> ObjectRef {
-    object_ref(&component.kind, &component.namespace, &component.name)
-}
-
 impl Failures {
     pub(crate) fn simulate(
         snapshot: &Snapshot,
@@ -87,7 +83,7 @@ impl Failures {
         let mut alone_on: BTreeMap<&str, Vec<ObjectRef>> = BTreeMap::new();
         for component in components {
             if let Some(loss) = component.node_loss_causing_outage() {
-                alone_on.entry(&loss.node).or_default().push(reference(component));
+                alone_on.entry(&loss.node).or_default().push(component.reference());
             }
         }
 
@@ -113,6 +109,9 @@ impl Failures {
         all.faults = Faults::new(&view.findings);
         all.faults.claim_unrepaired(&mut all.outages);
         if let Some(repaired) = all.faults.repair(snapshot) {
+            if all.faults.is_unsafe() {
+                all.faults.claim_in_large_cluster(snapshot, &mut all.outages);
+            }
             let unclaimed = all.outages.iter().filter(|outage| !outage.needs_repair());
             let unclaimed: BTreeSet<_> =
                 unclaimed.map(|outage| (outage.code, &outage.object)).collect();
@@ -193,7 +192,7 @@ impl Failures {
         options: &ViewOptions,
     ) -> SimulatedProblems {
         for component in &mut view.rows.components {
-            let outlook = self.outlooks.get(&reference(component)).copied();
+            let outlook = self.outlooks.get(&component.reference()).copied();
             for loss in component.loss_of_node.iter_mut().filter(|loss| loss.left == 0) {
                 loss.outage = outlook;
             }
@@ -277,7 +276,8 @@ fn covered_outages(
     components: &[ComponentPlacement],
     control_plane: ControlPlaneScope,
 ) -> Vec<Problem> {
-    let workloads: BTreeSet<ObjectRef> = components.iter().map(reference).collect();
+    let workloads: BTreeSet<ObjectRef> =
+        components.iter().map(ComponentPlacement::reference).collect();
     let replicas = components.iter().flat_map(|component| &component.replicas);
     let nodes: BTreeSet<&Option<String>> = replicas.map(|replica| &replica.node).collect();
     let is_covered = |problem: &Problem| {

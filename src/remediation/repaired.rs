@@ -123,11 +123,11 @@ impl Faults {
         is_unsafe: bool,
         counts: impl Fn(&Problem) -> bool,
     ) -> BTreeSet<Event> {
-        let is_small = snapshot.pods.loaded().len() <= SMALL_CLUSTER;
-        let broken: BTreeSet<&ObjectRef> =
-            self.origins().flat_map(|origin| &origin.workloads).collect();
+        let is_small = is_small(snapshot);
+        let short = self.origins().filter(|origin| origin.lacks_ready_pods);
+        let short: BTreeSet<&ObjectRef> = short.flat_map(|origin| &origin.workloads).collect();
         let may_follow = |problem: &Problem| {
-            let is_own = lies_in_layout(problem.cause) && !broken.contains(&problem.subject);
+            let is_own = lies_in_layout(problem.cause) && !short.contains(&problem.subject);
             counts(problem) && !problem.needs_repair() && (is_small || !is_own)
         };
         let open = outcomes.iter().filter(|(event, problems)| {
@@ -192,13 +192,38 @@ impl Faults {
     /// Blames the faults whose repair cannot be simulated. Their workload has pods that are Pending or
     /// missing, and the same obstacle stops any new pod.
     pub(crate) fn claim_unrepaired<'p>(&self, problems: impl IntoIterator<Item = &'p mut Problem>) {
+        self.claim_by_rule(problems, |fault| {
+            matches!(fault, Fault::Unschedulable | Fault::NotCreated | Fault::Rejected)
+        });
+    }
+
+    /// Blames any fault for what its own workloads suffer in drains and failures. During an incident,
+    /// most nodes of a large cluster have such a workload, and would all be simulated twice.
+    pub(crate) fn claim_in_large_cluster<'p>(
+        &self,
+        snapshot: &Snapshot,
+        problems: impl IntoIterator<Item = &'p mut Problem>,
+    ) {
+        if !is_small(snapshot) {
+            // Only a simulation shows whether the repair makes room.
+            let of_nodes = problems.into_iter().filter(|problem| {
+                problem.node.is_some()
+                    && !matches!(problem.cause, Cause::NoRoom | Cause::SpreadCountsFailedNode)
+            });
+            self.claim_by_rule(of_nodes, |_| true);
+        }
+    }
+
+    fn claim_by_rule<'p>(
+        &self,
+        problems: impl IntoIterator<Item = &'p mut Problem>,
+        counts: impl Fn(Fault) -> bool,
+    ) {
         let mut by_workload: BTreeMap<&ObjectRef, Vec<&Finding>> = BTreeMap::new();
         for finding in self.0.iter().filter(|finding| finding.affects_verdict()) {
-            let Some(origin) = finding.origin.as_deref() else { continue };
-            if matches!(origin.fault, Fault::Unschedulable | Fault::NotCreated | Fault::Rejected) {
-                for workload in &origin.workloads {
-                    by_workload.entry(workload).or_default().push(finding);
-                }
+            let origin = finding.origin.as_deref().filter(|origin| counts(origin.fault));
+            for workload in origin.into_iter().flat_map(|origin| &origin.workloads) {
+                by_workload.entry(workload).or_default().push(finding);
             }
         }
         for problem in problems.into_iter().filter(|problem| !problem.needs_repair()) {
@@ -215,6 +240,9 @@ impl Faults {
     /// Returns the fault of the node, or of the other object, whose repair is the remedy of a problem.
     fn root_of(&self, problem: &Problem) -> Option<&Finding> {
         let remedy = &problem.finding.remedy;
+        if remedy.broken_object.is_none() && remedy.spare_node.is_none() {
+            return None;
+        }
         self.0.iter().filter(|fault| fault.affects_verdict()).find(|fault| {
             match fault.origin.as_deref() {
                 Some(origin)
@@ -297,6 +325,10 @@ impl Faults {
     }
 }
 
+fn is_small(snapshot: &Snapshot) -> bool {
+    snapshot.pods.loaded().len() <= SMALL_CLUSTER
+}
+
 /// Returns the workloads to repair. The fault of a registry shows in those that pull from it.
 fn broken_workloads(origin: &Origin) -> impl Iterator<Item = WorkloadKey> {
     let own = std::slice::from_ref(&origin.object);
@@ -357,5 +389,18 @@ fn blame(problem: &mut Problem, fault: &Finding) {
     problem.finding.origin = Some(Box::new(Origin { is_consequence: true, ..origin.clone() }));
     if fault.fix.is_some() {
         problem.finding.fix.clone_from(&fault.fix);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lack_of_room_does_not_lie_in_the_layout() {
+        assert!(lies_in_layout(Cause::OneReplica) && lies_in_layout(Cause::SharedNode));
+        for cause in [Cause::NoRoom, Cause::BlockingBudget, Cause::Other(Code::QuorumLost)] {
+            assert!(!lies_in_layout(cause), "{cause:?}");
+        }
     }
 }

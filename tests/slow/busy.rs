@@ -1,9 +1,10 @@
 //! Checks on busy clusters how time and memory grow, and that large drains get complete advice.
 
+use std::collections::BTreeSet;
 use std::io::BufWriter;
 use std::process::{Command, Stdio};
 
-use serde_json::Value;
+use serde_json::{Value, json};
 use tempfile::NamedTempFile;
 use wait4::Wait4;
 
@@ -22,6 +23,7 @@ trials! {
     many_pending_pods_do_not_slow_down_a_plan,
     an_incident_neither_slows_down_nor_lengthens_an_answer,
     a_stalled_rollout_joins_the_risk_of_its_fault_in_a_large_cluster,
+    the_shortcuts_of_a_large_cluster_change_no_cause,
     a_large_cluster_gets_enough_runs_to_break_a_zone_spread,
     name_output_skips_the_search_for_a_fix,
     a_long_plan_says_where_its_search_ends,
@@ -142,6 +144,45 @@ fn a_stalled_rollout_joins_the_risk_of_its_fault_in_a_large_cluster() {
         causes.contains(&"node-not-ready") && !causes.contains(&"rollout-stalls"),
         "{causes:?}"
     );
+}
+
+/// Above 1,000 pods, rules replace most of the simulation of the repaired cluster.
+fn the_shortcuts_of_a_large_cluster_change_no_cause() {
+    let busy = BusyCluster { nodes: 20, percent_full: 70, seed: 2 };
+    let objects = incident::apply(busy.objects().collect(), busy.seed, true);
+    assert!(objects.iter().filter(|object| object["kind"] == "Pod").count() < 1000);
+    let clusters = [0, 1000].map(|finished| {
+        let pods = (0..finished).map(|index| {
+            json!({
+                "apiVersion": "v1", "kind": "Pod",
+                "metadata": {"name": format!("done-{index}"), "namespace": "jobs"},
+                "spec": {"nodeName": cluster::node_name(0), "restartPolicy": "Never"},
+                "status": {"phase": "Succeeded"},
+            })
+        });
+        let file = NamedTempFile::new().unwrap();
+        cluster::write_list(objects.iter().cloned().chain(pods), BufWriter::new(&file)).unwrap();
+        file
+    });
+    for question in ["audit", "verify"] {
+        let [simulated, by_rule] = clusters.each_ref().map(|cluster| {
+            let document = run_to_document(plugin_command(&[question], cluster));
+            let mut causes = BTreeSet::new();
+            for risk in document["risks"].as_array().unwrap() {
+                for own in risk["problems"].as_array().unwrap() {
+                    let (name, cause) = (&own["object"]["name"], &risk["cause"]);
+                    causes.insert(format!("{} {} {name} {cause}", own["event"], own["code"]));
+                }
+            }
+            causes
+        });
+        for fault in ["crash-loop", "node-not-ready"] {
+            let follows = |it: &String| it.contains("failure-") && it.contains(fault);
+            assert!(simulated.iter().any(follows), "{question}: {simulated:#?}");
+        }
+        let differences: Vec<_> = simulated.symmetric_difference(&by_rule).collect();
+        assert!(differences.is_empty(), "{question}: {differences:#?}");
+    }
 }
 
 /// Three replicas over three zones can end in two of them, whatever else the cluster runs.

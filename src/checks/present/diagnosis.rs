@@ -113,14 +113,14 @@ impl<'f, 'a> WorkloadState<'f, 'a> {
 
     /// Returns why it lacks working pods, or `None` if it lacks none.
     pub(super) fn cause(&self) -> Option<RootCause> {
-        let own = self.own_cause()?;
-        if matches!(own.fault, Fault::NotCreated | Fault::Starting)
+        let mut cause = self.own_cause()?;
+        if matches!(cause.fault, Fault::NotCreated | Fault::Starting)
             && self.count_missing() > 0
             && !self.is_partly_read()
         {
-            return backends::cause_of_rejection(self).or(Some(own));
+            cause = backends::cause_of_rejection(self).unwrap_or(cause);
         }
-        Some(own)
+        Some(RootCause { lacks_ready_pods: !self.is_complete(), ..cause })
     }
 
     /// Like [`Self::cause`], but does not follow a webhook that rejects its pods.

@@ -40,6 +40,9 @@ pub(super) fn assess(
     let Some(repaired) = faults.repair(snapshot) else { return problems };
 
     let is_unsafe = counted(outcomes, &counts).chain(&problems).any(Problem::is_unsafe);
+    if is_unsafe {
+        faults.claim_in_large_cluster(snapshot, outcomes.values_mut().flatten());
+    }
     let affected = faults.affected_events(snapshot, outcomes, is_unsafe, |_| true);
     let after = evaluator.evaluate_with_limits(&repaired, &affected);
     let compared = outcomes.iter_mut().filter(|(event, _)| affected.contains(event));
