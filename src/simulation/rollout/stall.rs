@@ -93,8 +93,8 @@ pub(crate) enum Stall {
 /// Why a new pod fits on no node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct NoNode {
-    /// The scheduler's messages, each with its nodes.
-    pub refusals: BTreeMap<String, Vec<String>>,
+    /// The scheduler's messages, each after its first nodes.
+    pub refusals: Vec<String>,
     /// Whether the pod would fit if the old pods were gone.
     pub old_pods_block: bool,
     pub constraint: Option<Constraint>,
@@ -216,10 +216,7 @@ impl Stall {
     /// Returns the facts behind the stall that its message leaves out.
     pub(crate) fn evidence(&self) -> Vec<String> {
         match self {
-            Self::NoNode(NoNode { refusals, .. }) => refusals
-                .iter()
-                .map(|(why, nodes)| format!("{}: {why}", abbreviated_list(nodes, 4)))
-                .collect(),
+            Self::NoNode(NoNode { refusals, .. }) => refusals.clone(),
             Self::HostPort { holders, .. } => holders.iter().map(ToString::to_string).collect(),
             Self::Volume { holder, node, .. } => vec![
                 format!("{holder} has the volume on {node}"),
@@ -441,6 +438,10 @@ impl GroupRun<'_> {
                 .map(Box::new);
         }
         let constraint = unplaced.constraint(&answers);
+        let refusals = refusals
+            .iter()
+            .map(|(why, nodes)| format!("{}: {why}", abbreviated_list(nodes, 4)))
+            .collect();
         Stall::NoNode(NoNode { refusals, old_pods_block, constraint, waits_for, blamed })
     }
 
@@ -578,6 +579,22 @@ mod tests {
             port: port.clone(),
         };
         Stall::HostPort { crashes, holders: pods.iter().map(holder).collect() }
+    }
+
+    #[test]
+    fn a_label_that_no_node_ever_had_is_not_lost() {
+        let stall = |blamed| {
+            Stall::NoNode(NoNode {
+                refusals: Vec::new(),
+                old_pods_block: false,
+                constraint: None,
+                waits_for: Vec::new(),
+                blamed: Some(Box::new(blamed)),
+            })
+        };
+        let (label, nodes) = ("pool=web".to_owned(), vec!["n1".to_owned()]);
+        assert!(!stall(Unplaced::MissingLabel(Some(label.clone()))).is_from_lost_label());
+        assert!(stall(Unplaced::LostLabel { label, nodes, actual: None }).is_from_lost_label());
     }
 
     #[test]
