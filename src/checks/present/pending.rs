@@ -14,7 +14,9 @@ use crate::kubernetes::scheduling::{
     self, Constraint, Decision, Diagnosis, IncomingPod, NodeConstraints, NodeSet, Unplaced,
     UnplacedPod, offers_accelerators,
 };
-use crate::kubernetes::{autoscaling, health, host_ports, surge, volume_topology, workloads};
+use crate::kubernetes::{
+    autoscaling, health, host_ports, selectors, surge, volume_topology, workloads,
+};
 use crate::simulation::rollout::{Workload, daemon_set};
 use crate::text::quoted::Quoted;
 
@@ -260,21 +262,36 @@ impl PendingPod<'_, '_, '_> {
         let zone = volume_topology::zone(volume);
         let is_zonal = zone.is_some();
         let place = zone.or_else(|| volume_topology::requirements(volume).next()?.values.first());
+        let mut hosts = Vec::from_iter(self.state.snapshot.nodes.loaded());
+        hosts.retain(|node| volume_topology::is_accessible(volume, node));
         match place {
             Some(zone) if is_zonal => Reason {
                 why: format!("the disk of claim {claim} is in {zone}, which has no node for it"),
                 step: format!("add a node in {zone}"),
             },
-            Some(node) => Reason {
+            Some(node) if hosts.is_empty() => Reason {
                 why: format!(
-                    "only {node} can use the disk of claim {claim}, and it is no node for the pod"
+                    "only {node} can use the disk of claim {claim}, and that node no longer exists"
                 ),
                 step: format!(
                     "bring {node} back. If it is lost, so is the data, and {} needs a new claim",
                     self.name()
                 ),
             },
-            None => Reason {
+            Some(node)
+                if !hosts.iter().any(|host| selectors::selects_node(&self.pod.spec, host)) =>
+            {
+                Reason {
+                    why: format!(
+                        "only {node} can use the disk of claim {claim}, and the pod does not select it"
+                    ),
+                    step: format!(
+                        "let the node selector or affinity of {} allow {node}",
+                        self.name()
+                    ),
+                }
+            }
+            _ => Reason {
                 why: format!("no node can use the disk of claim {claim}"),
                 step: unplaced::step(Some(&Constraint::Volume), self.name()),
             },
