@@ -5,6 +5,7 @@ use crate::kubernetes::scheduling::{
     Constraint, LostDevices, Unplaced, UnusableDomains, describe_resources,
 };
 use crate::kubernetes::taints::{self, Temporary};
+use crate::text::name_zone;
 
 use super::finding::Remedy;
 use super::phrasing::{abbreviated_sentence_list, describe_nodes, singular_or_plural};
@@ -127,7 +128,8 @@ pub(crate) fn step(constraint: Option<&Constraint>, name: &str) -> String {
             format!("lower the requests of {name}, or add a node that is large enough")
         }
         Some(Constraint::ResourcesAtVolume(names, Some(zone))) => {
-            format!("free or add a node with enough {} in zone {zone}", describe_resources(names))
+            let (resources, zone) = (describe_resources(names), name_zone(zone));
+            format!("free or add a node with enough {resources} in {zone}")
         }
         Some(Constraint::ResourcesAtVolume(_, None)) => {
             format!("add or free a node that can use the volume of {name}")
@@ -136,9 +138,7 @@ pub(crate) fn step(constraint: Option<&Constraint>, name: &str) -> String {
         Some(Constraint::Spread) => {
             format!("loosen the spread of {name}, or add room where it has the fewest pods")
         }
-        Some(Constraint::AntiAffinity) => {
-            format!("add a node, or make the anti-affinity of {name} preferred")
-        }
+        Some(Constraint::AntiAffinity) => step_for_anti_affinity(&[], name),
         Some(Constraint::Taints) => {
             format!("let {name} tolerate the taints of its nodes, or remove them")
         }
@@ -148,6 +148,16 @@ pub(crate) fn step(constraint: Option<&Constraint>, name: &str) -> String {
             )
         }
     }
+}
+
+/// A new node helps only if it has the `labels` that the workload selects.
+pub(crate) fn step_for_anti_affinity(labels: &[String], name: &str) -> String {
+    let node = match labels {
+        [] => "a node".to_owned(),
+        [label] => format!("a node with the label {label}"),
+        _ => format!("a node with the labels {}", labels.join(" and ")),
+    };
+    format!("add {node}, or make the anti-affinity of {name} preferred")
 }
 
 #[cfg(test)]
@@ -168,6 +178,19 @@ mod tests {
             step("karpenter.sh/unregistered"),
             "find out why that temporary taint stays on n2"
         );
+    }
+
+    #[test]
+    fn a_new_node_needs_every_label() {
+        let labels = ["a=1", "b=2"].map(str::to_owned);
+        for (count, node) in
+            ["a node,", "a node with the label a=1,", "a node with the labels a=1 and b=2,"]
+                .iter()
+                .enumerate()
+        {
+            let step = step_for_anti_affinity(&labels[..count], "web");
+            assert_eq!(step, format!("add {node} or make the anti-affinity of web preferred"));
+        }
     }
 
     #[test]

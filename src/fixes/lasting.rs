@@ -25,7 +25,10 @@ use crate::kubernetes::workloads::{self, WorkloadKey, desired_replicas, pod_temp
 use crate::simulation::rollout::Workload;
 
 use super::strategy::{self, Patch};
-use super::{Blocker, Cost, Fix, FixContext, FixKind, budget, exemption, extra_pod, scale, spread};
+use super::{
+    Blocker, Cost, Fix, FixContext, FixKind, budget, exemption, extra_pod, node_label, scale,
+    spread,
+};
 
 /// Another replica of a larger workload rarely prevents an outage, and is slow to simulate.
 const MAX_REPLICAS: i64 = 8;
@@ -256,6 +259,12 @@ pub(crate) fn scheduling_step(
                     scheduling::unusable_domains(context.snapshot, &template.spec) =>
         {
             return unplaced::remedy(&Unplaced::UnusableDomains(domains), name).text;
+        }
+        (Some(Constraint::AntiAffinity), None) => {
+            return unplaced::step_for_anti_affinity(
+                &node_label::needed_by(context.snapshot, key),
+                name,
+            );
         }
         _ => return unplaced::step(constraint, name),
     };

@@ -43,9 +43,7 @@ pub(crate) fn candidates(snapshot: &Snapshot, key: &WorkloadKey) -> Vec<Fix> {
         for (label, value) in spec.node_selector.iter() {
             match node.metadata.labels.get(label) {
                 Some(own) if own == value => {}
-                None if !MANAGED_LABELS.iter().any(|part| label.contains(part)) => {
-                    missing.push(format!("{label}={value}"))
-                }
+                None if !is_managed(label) => missing.push(format!("{label}={value}")),
                 // Another value may keep other workloads on the node.
                 _ => return None,
             }
@@ -56,6 +54,18 @@ pub(crate) fn candidates(snapshot: &Snapshot, key: &WorkloadKey) -> Vec<Fix> {
         .filter(|node| node.is_ready() && !node.spec.unschedulable);
     let fixes = usable.filter_map(|node| Some(label(&node.metadata.name, missing_labels(node)?)));
     fixes.take(MAX_NODES).collect()
+}
+
+/// Returns the labels that a person has to give a new node, so that the workload selects it.
+pub(super) fn needed_by(snapshot: &Snapshot, key: &WorkloadKey) -> Vec<String> {
+    let template = pod_template(snapshot, key).into_iter();
+    let selected = template.flat_map(|template| template.spec.node_selector.iter());
+    let own = selected.filter(|(label, _)| !is_managed(label));
+    own.map(|(label, value)| format!("{label}={value}")).collect()
+}
+
+fn is_managed(label: &str) -> bool {
+    MANAGED_LABELS.iter().any(|part| label.contains(part))
 }
 
 fn label(node: &str, labels: Vec<String>) -> Fix {

@@ -267,11 +267,21 @@ fn is_unit(word: &str) -> bool {
     matches!(word.trim_end_matches(['.', ',', ')']), "s" | "min" | "h")
 }
 
+/// Returns words such as "zone a", or only the name if that says it already.
+pub(crate) fn name_zone(zone: &str) -> String {
+    if zone.starts_with("zone") { zone.to_owned() } else { format!("zone {zone}") }
+}
+
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
 
     use super::*;
+
+    #[test]
+    fn a_zone_is_called_a_zone_once() {
+        assert_eq!(["east", "zone-a"].map(name_zone), ["zone east", "zone-a"]);
+    }
 
     #[test]
     fn wrapping_keeps_a_flag_with_its_value_and_a_number_with_its_unit() {

@@ -22,6 +22,7 @@ use crate::kubernetes::scheduling::{
 };
 use crate::kubernetes::selectors;
 use crate::kubernetes::versions::EMPTY_SPREAD_COUNTS;
+use crate::text::name_zone;
 
 use super::facts::{ClusterFacts, WorkloadFacts, zone};
 use super::replicas::uncordon_fix;
@@ -207,9 +208,10 @@ pub(crate) fn check_shared_zone(facts: &ClusterFacts<'_>) -> Vec<Finding> {
             Code::ReplicasShareZone,
             Severity::Info,
             format!(
-                "all {} Ready replicas of {} are in zone {only}",
+                "all {} Ready replicas of {} are in {}",
                 placed.len(),
-                workload.key.name
+                workload.key.name,
+                name_zone(only)
             ),
         )
         .with_evidence(vec![format!(

@@ -1,5 +1,7 @@
 //! Finds the one constraint that keeps a pod Pending, among the rejections of all nodes.
 
+use crate::text::name_zone;
+
 use super::rejection::Rejection;
 use super::{inter_pod_affinity, node_affinity, node_ports, taint_toleration, topology_spread};
 
@@ -70,8 +72,10 @@ impl Constraint {
             }
             Self::Volume => format!("{no_node} can use its volume"),
             Self::ResourcesAtVolume(names, zone) => {
-                let place =
-                    zone.as_ref().map(|zone| format!(" in zone {zone}")).unwrap_or_default();
+                let place = zone
+                    .as_ref()
+                    .map(|zone| format!(" in {}", name_zone(zone)))
+                    .unwrap_or_default();
                 format!(
                     "{no_node} that can use its volume{place} has enough free {}",
                     describe_resources(names)

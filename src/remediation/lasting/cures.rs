@@ -13,6 +13,7 @@ use crate::kubernetes::workloads::pod_template;
 use crate::remediation::risks::steps::Recovery;
 use crate::remediation::risks::text::Occasion;
 use crate::remediation::risks::{self, Hazard, Part, Prover, steps};
+use crate::text::name_zone;
 
 use super::events::Outcomes;
 use super::proof::{Attempt, Candidate, Simulation, TOLERATED_CODES, is_still_reported};
@@ -206,8 +207,7 @@ fn new_node(context: FixContext<'_>, hazard: &Hazard) -> Option<Candidate> {
             " in a second zone. With minDomains: 2, a spread over zones makes an autoscaler add it"
                 .to_owned()
         }
-        zone if zone.starts_with("zone") => format!(" in {zone}"),
-        zone => format!(" in zone {zone}"),
+        zone => format!(" in {}", name_zone(zone)),
     };
     let fix = Fix {
         text: format!("add a node like {name}{place}"),
