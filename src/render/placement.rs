@@ -1,10 +1,9 @@
 //! Renders the result of `placement`.
 
-use std::collections::BTreeMap;
-
 use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::document::finding::Verdict;
+use crate::document::finding::{ObjectRef, Verdict};
 use crate::document::phrasing::{
     MAX_LISTED_NAMES, abbreviated_list, abbreviated_sentence_list, describe_nodes, pluralize,
     singular_or_plural,
@@ -20,6 +19,7 @@ use crate::render::pictures::grid::{Grid, GridReplica, GridRow, ReplicaMark};
 use crate::render::style::Tint;
 use crate::render::table::{Cell, MIN_ROWS, Table};
 use crate::render::view;
+use crate::text::name_zone;
 
 impl Leadership {
     /// Returns why no replica is marked as the leader, or `None` if one is.
@@ -132,6 +132,7 @@ pub(super) fn picture(components: &[ComponentPlacement]) -> Option<Picture> {
 
 fn grid(components: &[ComponentPlacement], risks: &[Risk]) -> Grid {
     let name = component_namer(components);
+    let explained = explained_workloads(risks);
     let rows = components.iter().map(|component| {
         let (effect, tint) = describe_node_loss(component);
         GridRow {
@@ -139,7 +140,7 @@ fn grid(components: &[ComponentPlacement], risks: &[Risk]) -> Grid {
             ready: ready_cell(component),
             replicas: grid_replicas(component),
             effect: Cell::new(effect).tinted(tint),
-            notes: unready_reasons(component, risks),
+            notes: unready_reasons(component, &explained),
         }
     });
     Grid { rows: rows.collect() }
@@ -167,13 +168,19 @@ fn grid_replicas(component: &ComponentPlacement) -> Vec<GridReplica> {
     replicas
 }
 
-/// Says why replicas are not Ready, and whether such a replica holds a lease, unless a risk does.
-fn unready_reasons(component: &ComponentPlacement, risks: &[Risk]) -> Vec<String> {
-    let ComponentPlacement { kind, namespace, name, .. } = component;
+/// Returns the workloads whose fault a risk explains.
+fn explained_workloads(risks: &[Risk]) -> BTreeSet<&ObjectRef> {
     let problems = risks.iter().flat_map(|risk| &risk.problems);
     let origins = problems.filter_map(|problem| problem.finding.origin.as_ref());
-    let mut explained = origins.flat_map(|origin| &origin.workloads);
-    if explained.any(|workload| workload.is_named(kind, namespace, name)) {
+    origins.flat_map(|origin| &origin.workloads).collect()
+}
+
+/// Says why replicas are not Ready, and whether such a replica holds a lease, unless a risk does.
+fn unready_reasons(
+    component: &ComponentPlacement,
+    explained: &BTreeSet<&ObjectRef>,
+) -> Vec<String> {
+    if explained.contains(&component.reference()) {
         return Vec::new();
     }
 
@@ -217,6 +224,7 @@ fn component_table(doc: &PlacementStatus, wide: bool) -> Table {
         };
         components.sort_by_cached_key(|component| Reverse((leads(component), grade(component))));
     }
+    let explained = explained_workloads(&doc.risks);
     for component in components {
         let (words, tint) = describe_node_loss(component);
         let mut cells = vec![
@@ -228,7 +236,7 @@ fn component_table(doc: &PlacementStatus, wide: bool) -> Table {
             cells.push(Cell::new(list_zones(component)));
         }
         cells.push(Cell::new(words).tinted(tint));
-        table.push(cells, unready_reasons(component, &doc.risks));
+        table.push(cells, unready_reasons(component, &explained));
         table.grade_last(grade(component), false);
     }
     table
@@ -334,7 +342,7 @@ fn describe_node_loss(component: &ComponentPlacement) -> (String, Option<Tint>) 
     let mut text = format!("{left} left");
     let single_zone = component.loss_of_zone.iter().find(|loss| loss.left == 0);
     if let Some(loss) = single_zone {
-        text.push_str(&format!(", all in zone {}", loss.zone));
+        text.push_str(&format!(", all in {}", name_zone(&loss.zone)));
     }
     let (change, lasts) = describe_failover(component);
     if single_zone.is_none() || lasts {
