@@ -125,19 +125,11 @@ fn unready(kind: PluginKind, plugin: &Pod) -> PluginOutage {
 
 fn csi_drivers<'a>(snapshot: &'a Snapshot, pod: &'a Pod) -> impl Iterator<Item = &'a str> {
     let claimed = pod.spec.claim_names().filter_map(|claim| {
-        Some(
-            snapshot
-                .bound_volume(&pod.metadata.namespace, claim)?
-                .spec
-                .csi
-                .as_ref()?
-                .driver
-                .as_str(),
-        )
+        let volume = snapshot.bound_volume(&pod.metadata.namespace, claim)?;
+        Some(volume.spec.csi.as_ref()?.driver.as_str())
     });
-    claimed.chain(
-        pod.spec.volumes.iter().filter_map(|volume| Some(volume.csi.as_ref()?.driver.as_str())),
-    )
+    let inline = pod.spec.volumes.iter().filter_map(|volume| volume.csi.as_ref());
+    claimed.chain(inline.map(|csi| csi.driver.as_str()))
 }
 
 fn host_paths(pod: &Pod) -> impl Iterator<Item = &str> {

@@ -74,6 +74,20 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_taint_of_a_dead_node_evicts_from_no_working_node() {
+        for (key, effect, expected) in [
+            ("maintenance", "NoExecute", true),
+            ("maintenance", "NoSchedule", false),
+            ("node.kubernetes.io/out-of-service", "NoExecute", true),
+            ("node.kubernetes.io/unreachable", "NoExecute", false),
+            ("node.kubernetes.io/not-ready", "NoExecute", false),
+        ] {
+            let taint = Taint { key: key.into(), effect: effect.into(), ..Taint::default() };
+            assert_eq!(evicts_from_working_node(&taint), expected, "{key}:{effect}");
+        }
+    }
+
+    #[test]
     fn only_known_taints_are_temporary() {
         for (key, expected) in [
             ("node.kubernetes.io/unschedulable", Some(Temporary::Condition)),

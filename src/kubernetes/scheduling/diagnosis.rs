@@ -292,19 +292,24 @@ impl<'q> UnplacedPod<'q, '_> {
 
     /// Returns whether only a node's labels keep the pod from it, now or once the event is over.
     fn would_return_to(&self, node: &Node) -> bool {
-        let Some(id) = self.placement.node_id(&node.metadata.name) else { return false };
-        let mut spec = PodSpec { node_selector: Default::default(), ..self.pod.spec.clone() };
+        let mut spec = self.spec_without_selector();
         spec.affinity.node_affinity = Default::default();
-        self.gone.contains(id)
-            || !self.is_refused(&PreparedPod::new(&IncomingPod { spec: &spec, ..self.pod }), id)
+        let node = self.placement.node_id(&node.metadata.name);
+        node.is_some_and(|id| self.gone.contains(id) || self.fits_as(&spec, id))
     }
 
     /// Returns whether a node would take the pod if it had the labels of its `nodeSelector`.
     pub(crate) fn fits_with_labels(&self, node: &str) -> bool {
-        let spec = PodSpec { node_selector: Default::default(), ..self.pod.spec.clone() };
-        let unselective = PreparedPod::new(&IncomingPod { spec: &spec, ..self.pod });
         let node = self.placement.node_id(node).filter(|id| !self.gone.contains(*id));
-        node.is_some_and(|id| !self.is_refused(&unselective, id))
+        node.is_some_and(|id| self.fits_as(&self.spec_without_selector(), id))
+    }
+
+    fn spec_without_selector(&self) -> PodSpec {
+        PodSpec { node_selector: Default::default(), ..self.pod.spec.clone() }
+    }
+
+    fn fits_as(&self, spec: &PodSpec, node: NodeId) -> bool {
+        !self.is_refused(&PreparedPod::new(&IncomingPod { spec, ..self.pod }), node)
     }
 
     pub(crate) fn tied_volumes(&self) -> impl Iterator<Item = (&'q str, &'q PersistentVolume)> {
