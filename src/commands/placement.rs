@@ -189,7 +189,7 @@ impl ReadOnlyCommand for PlacementArgs {
                 &[],
             ));
         }
-        let failures = self.failures.get_or_simulate(snapshot, || {
+        let failures = self.failures.get_or_simulate(snapshot, self.view.watch, || {
             let scope = ControlPlaneScope::NodesOfWorkloads;
             Failures::simulate(snapshot, install, request, &document, scope)
         });

@@ -159,7 +159,7 @@ impl ReadOnlyCommand for VerifyArgs {
         let install = installations.single();
         let scoped = verify::scoped_request(install, request);
         let mut placement = placement::assess(snapshot, install, &scoped);
-        let failures = self.failures.get_or_simulate(snapshot, || {
+        let failures = self.failures.get_or_simulate(snapshot, self.view.watch, || {
             Failures::simulate(snapshot, install, request, &placement, ControlPlaneScope::All)
         });
         let simulated = failures.add_to(&mut placement, request);

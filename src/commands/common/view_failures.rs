@@ -46,8 +46,12 @@ impl FailureCache {
     pub(crate) fn get_or_simulate(
         &self,
         snapshot: &Snapshot,
+        is_watch: bool,
         simulate: impl FnOnce() -> Failures,
     ) -> Failures {
+        if !is_watch {
+            return simulate();
+        }
         let mut state = self.lock();
         if !std::mem::take(&mut state.is_partial) {
             let whole = fingerprint(snapshot);
@@ -96,7 +100,7 @@ mod tests {
         };
         let (cache, runs) = (FailureCache::default(), Cell::new(0));
         let poll = |snapshot: Snapshot| {
-            cache.get_or_simulate(&snapshot, || {
+            cache.get_or_simulate(&snapshot, true, || {
                 runs.set(runs.get() + 1);
                 Failures::default()
             });
