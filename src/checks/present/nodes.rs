@@ -34,6 +34,8 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
     let baseline = LazyCell::new(|| Baseline::new(snapshot));
     let residents = LazyCell::new(|| workloads_by_node(facts));
 
+    // A DaemonSet is on every dead node, and has many pods to count.
+    let mut ranks = BTreeMap::new();
     let mut findings = Vec::new();
     for node in snapshot.nodes.loaded().iter().filter(|node| health::is_down(node)) {
         let name = node.metadata.name.as_str();
@@ -82,9 +84,12 @@ pub(crate) fn check(facts: &ClusterFacts<'_>) -> Vec<Finding> {
         // The block names only the first workloads.
         let mut affected = keys.to_vec();
         affected.sort_by_cached_key(|key| {
-            let workload = WorkloadPods::find(snapshot, key);
-            let is_dns = workload.pods.iter().any(|pod| Provider::of(pod) == Some(Provider::Dns));
-            (workload.is_complete(), !is_dns)
+            *ranks.entry(key.clone()).or_insert_with(|| {
+                let workload = WorkloadPods::find(snapshot, key);
+                let is_dns =
+                    workload.pods.iter().any(|pod| Provider::of(pod) == Some(Provider::Dns));
+                (workload.is_complete(), !is_dns)
+            })
         });
         findings.push(RootCause::node_down(facts, name).link(finding, &affected));
     }

@@ -139,11 +139,8 @@ impl<'q> UnplacedPod<'q, '_> {
 
     /// Returns the nodes that would accept it if they were not cordoned, NotReady or under pressure.
     pub(crate) fn closed_nodes(&self) -> Vec<&'q Node> {
-        let is_closed = |id: &NodeId| {
-            let node = self.node(*id);
-            node.spec.unschedulable || health::needs_repair(node)
-        };
-        let mut closed: Vec<NodeId> = self.remaining().filter(is_closed).collect();
+        let mut closed: Vec<NodeId> = self.placement.initially_closed().iter().collect();
+        closed.retain(|id| !self.gone.contains(*id));
         if !closed.is_empty() {
             let spec = health::tolerating_closed_nodes(self.pod.spec);
             let tolerant = PreparedPod::new(&IncomingPod { spec: &spec, ..self.pod });

@@ -51,6 +51,8 @@ pub(super) struct InitialState<'a> {
     pub(super) cordoned: NodeSet,
     /// Nodes with a `NoExecute` taint that is not about their health.
     pub(super) no_execute: NodeSet,
+    /// Nodes that are cordoned, NotReady or under pressure in the snapshot.
+    closed: NodeSet,
     /// Nodes that are being deleted.
     pub(super) deleted: NodeSet,
     /// Nodes with a `PreferNoSchedule` taint.
@@ -176,6 +178,9 @@ impl<'a> Placement<'a> {
             nodes_by_image: OnceLock::new(),
             defective_nodes: OnceLock::new(),
             ready: nodes_where(&|node| node.node.is_ready()),
+            closed: nodes_where(&|node| {
+                node.node.spec.unschedulable || health::needs_repair(node.node)
+            }),
             down: nodes_where(&|node| health::is_down(node.node)),
             unreachable: nodes
                 .iter()
@@ -282,6 +287,11 @@ impl<'a> Placement<'a> {
     /// Returns the nodes that are NotReady.
     pub(crate) fn down_nodes(&self) -> &NodeSet {
         &self.initial.down
+    }
+
+    /// Returns the nodes that are cordoned, NotReady or under pressure in the snapshot.
+    pub(super) fn initially_closed(&self) -> &NodeSet {
+        &self.initial.closed
     }
 
     /// Returns the nodes that are cordoned in the snapshot.
