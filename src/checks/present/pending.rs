@@ -262,8 +262,9 @@ impl PendingPod<'_, '_, '_> {
         let zone = volume_topology::zone(volume);
         let is_zonal = zone.is_some();
         let place = zone.or_else(|| volume_topology::requirements(volume).next()?.values.first());
-        let mut hosts = Vec::from_iter(self.state.snapshot.nodes.loaded());
-        hosts.retain(|node| volume_topology::is_accessible(volume, node));
+        let nodes = self.state.snapshot.nodes.loaded().iter();
+        let hosts: Vec<&Node> =
+            nodes.filter(|node| volume_topology::is_accessible(volume, node)).collect();
         match place {
             Some(zone) if is_zonal => Reason {
                 why: format!("the disk of claim {claim} is in {zone}, which has no node for it"),
