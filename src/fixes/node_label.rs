@@ -80,3 +80,24 @@ fn label(node: &str, labels: Vec<String>) -> Fix {
         ..Fix::default()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::testing::snapshot;
+
+    #[test]
+    fn a_new_node_needs_only_the_labels_that_no_controller_sets() {
+        let snapshot = snapshot(
+            "apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: app}
+spec:
+  template:
+    spec:
+      nodeSelector: {kubernetes.io/os: linux, nvidia.com/gpu.present: 'true', pool: web}",
+        );
+        let key = WorkloadKey::new("Deployment", "app", "web");
+        assert_eq!(needed_by(&snapshot, &key), ["pool=web"]);
+    }
+}

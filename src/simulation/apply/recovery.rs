@@ -219,3 +219,56 @@ fn count_ready_replicas(snapshot: &mut Snapshot) {
     let counted = counted.collect();
     snapshot.objects.deployments.upsert_all(counted);
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kubernetes::testing::snapshot;
+
+    /// Returns a Deployment in a rollout, with one pod of each template.
+    fn rollout(replicas: u32, new_pod_ready: &str) -> Snapshot {
+        let mut yaml = format!(
+            "apiVersion: apps/v1
+kind: Deployment
+metadata: {{name: web, namespace: app, uid: web}}
+spec: {{replicas: {replicas}}}"
+        );
+        for (set, ready) in [("web-new", new_pod_ready), ("web-old", "True")] {
+            yaml += &format!(
+                "
+---
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: {set}
+  namespace: app
+  uid: {set}
+  ownerReferences: [{{apiVersion: apps/v1, kind: Deployment, name: web, uid: web, controller: true}}]
+spec: {{replicas: 1}}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: {set}-0
+  namespace: app
+  ownerReferences: [{{apiVersion: apps/v1, kind: ReplicaSet, name: {set}, uid: {set}, controller: true}}]
+spec: {{nodeName: n1}}
+status: {{phase: Running, conditions: [{{type: Ready, status: '{ready}'}}]}}"
+            );
+        }
+        snapshot(&yaml)
+    }
+
+    #[test]
+    fn a_repaired_rollout_loses_only_the_new_pods_that_it_has_too_many() {
+        for (replicas, keeps_new_pod) in [(1, false), (2, true)] {
+            let mut repaired = rollout(replicas, "True");
+            remove_surge_pods(&rollout(replicas, "False"), &mut repaired);
+
+            assert!(repaired.pods.find("app", "web-old-0").is_some());
+            assert_eq!(repaired.pods.find("app", "web-new-0").is_some(), keeps_new_pod);
+            let new_set = repaired.replica_sets.find("app", "web-new").unwrap();
+            assert_eq!(new_set.spec.replicas, Some(i64::from(keeps_new_pod)));
+        }
+    }
+}
