@@ -83,17 +83,22 @@ fn build() -> Result<PathBuf, String> {
     Ok(finished)
 }
 
+/// Returns a `go install` into `destination`, with the settings that build quickest. `.ci/run` fills
+/// Go's build cache with the same ones.
+pub fn install_command(destination: &Path) -> Command {
+    let mut command = Command::new("go");
+    command.args(["install", "-trimpath", "-gcflags=all=-dwarf=false"]);
+    command.envs([("CGO_ENABLED", "0"), ("GOGC", "400")]).env("GOBIN", destination);
+    command
+}
+
 /// Builds programs with the versions of the Go module, and puts them into `destination`.
 pub fn go_install(packages: &[&str], destination: &Path) -> Result<(), String> {
     let module = go_module();
-    let output = Command::new("go")
-        // `.ci/run` fills Go's build cache with the same settings.
-        .args(["install", "-trimpath", "-gcflags=all=-dwarf=false"])
+    let output = install_command(destination)
         .args(["-ldflags", &version_ldflags()?])
         .args(packages)
-        .envs([("CGO_ENABLED", "0"), ("GOGC", "400")])
         .current_dir(&module)
-        .env("GOBIN", destination)
         .env("GOFLAGS", "-mod=readonly")
         // The module may need a newer Go than is installed. Go then gets it from the module proxy.
         .env("GOTOOLCHAIN", "auto")

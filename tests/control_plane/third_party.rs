@@ -7,7 +7,7 @@ use std::process::Command;
 use serde_json::Value;
 
 use crate::api::str_at;
-use crate::components::cache_root;
+use crate::components::{cache_root, install_command};
 
 /// A third-party program that the tests run unmodified.
 pub struct ThirdPartyProgram {
@@ -36,9 +36,10 @@ impl ThirdPartyProgram {
         }
         eprintln!("building {name} {version} once into {} (about 10 minutes)", finished.display());
         let partial = tempfile::tempdir_in(&cache).map_err(failed)?;
-        let go = |arguments: &[&str]| run_go(&cache, partial.path(), arguments);
-        go(&["install", &format!("{module}/{package}@{version}")])?;
-        let source = go(&["mod", "download", "-json", &format!("{module}@{version}")])?;
+        let program = format!("{module}/{package}@{version}");
+        run_go(install_command(partial.path()).args(["-ldflags=-s -w", &program]), &cache)?;
+        let download = ["mod", "download", "-json", &format!("{module}@{version}")];
+        let source = run_go(Command::new("go").args(download), &cache)?;
         let source: Value = serde_json::from_str(&source).map_err(|error| error.to_string())?;
         for (from, to) in self.folders {
             let to = partial.path().join(to);
@@ -54,16 +55,15 @@ impl ThirdPartyProgram {
     }
 }
 
-/// Runs `go` in `folder` with `GOBIN` set to `bin`, and returns its standard output.
-fn run_go(folder: &Path, bin: &Path, arguments: &[&str]) -> Result<String, String> {
-    let output = Command::new("go").args(arguments).env("GOBIN", bin).current_dir(folder).output();
-    let output = output.map_err(|error| {
+/// Runs a `go` command in `folder`, and returns its standard output.
+fn run_go(command: &mut Command, folder: &Path) -> Result<String, String> {
+    let output = command.current_dir(folder).output().map_err(|error| {
         format!("cannot run go ({error}): install Go 1.27 or newer from https://go.dev/dl")
     })?;
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     if output.status.success() {
         Ok(text(&output.stdout))
     } else {
-        Err(format!("go {} failed:\n{}", arguments.join(" "), text(&output.stderr)))
+        Err(format!("{command:?} failed:\n{}", text(&output.stderr)))
     }
 }

@@ -271,9 +271,8 @@ fn ensure_krew_built() -> PathBuf {
     let lock = File::create(cache.join("krew.lock")).unwrap();
     lock.lock().unwrap();
     for program in PROGRAMS.iter().filter(|program| !folder.join(program).is_file()) {
-        let output = Command::new("go")
-            .args(["install", &format!("sigs.k8s.io/krew/cmd/{program}@{KREW_VERSION}")])
-            .env("GOBIN", &folder)
+        let output = components::install_command(&folder)
+            .arg(format!("sigs.k8s.io/krew/cmd/{program}@{KREW_VERSION}"))
             .output()
             .unwrap();
         assert_success(&output);
