@@ -104,8 +104,9 @@ impl Criticality {
         use Severity::{AtRisk, Info, Unsafe};
         let (severity, certainty) = match self {
             Self::Optional => grade_by_frequency(outage.goes_down, Info, Info),
+            // Requests fail during the shortest outage, so one that depends on timing counts, too.
             Self::Required => grade_by_frequency(outage.stays_down, Unsafe, AtRisk)
-                .or_else(|| grade_by_frequency(outage.goes_down, AtRisk, Info)),
+                .or_else(|| grade_by_frequency(outage.goes_down, AtRisk, AtRisk)),
             Self::Critical => grade_by_frequency(outage.goes_down, Unsafe, AtRisk),
         }?;
         Some(Grade { severity, certainty, not_tolerated: Some(NotTolerated::Backend) })
