@@ -35,9 +35,10 @@ pub(crate) struct Pace {
 }
 
 impl Pace {
-    /// One `kubectl drain` goes on once the old pods have ended, within the default grace period.
+    /// One `kubectl drain` goes on once the old pods are gone, and most end as soon as they get SIGTERM.
+    /// It checks every second (`staging/src/k8s.io/kubectl/pkg/drain/drain.go`, waitForDelete).
     const KUBECTL: Self =
-        Self { title: "kubectl drain", batch_size: 1, pause_seconds: 30, pause_setting: None };
+        Self { title: "kubectl drain", batch_size: 1, pause_seconds: 1, pause_setting: None };
 
     pub(crate) fn of(drainer: &Drainer, batch_size: usize) -> Self {
         Self {

@@ -9,4 +9,6 @@ cases:
     {ask: [a1, a2, --max-downtime, 1m], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], hides: [--timeout=10m]}
   within the tolerated time: {ask: [a1, a2, --max-downtime, 20m], verdict: safe, outcome: finishes, exit: 0}
   with a PDB: {ask: [b1, b2], verdict: safe, outcome: finishes, exit: 0}
-  with a quick start: {ask: [c1, c2], verdict: safe, outcome: finishes, exit: 0}
+  with a quick start:
+    {ask: [c1, c2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], shows: [scale quick to 3 replicas]}
+  with a quick start that is tolerated: {ask: [c1, c2, --max-downtime, 1m], verdict: safe, outcome: finishes, exit: 0}
