@@ -23,7 +23,7 @@ use crate::document::outcome::BLOCKING_CODES;
 const DETACH_DURATION: DurationRange = DurationRange::new(0, 30);
 
 /// Codes of the findings that report a workload's loss of Ready pods.
-const POD_LOSS_CODES: [Code; 9] = [
+pub(super) const POD_LOSS_CODES: [Code; 9] = [
     Code::SingleReplica,
     Code::LeaderWithoutStandby,
     Code::ReplacementPending,

@@ -24,6 +24,7 @@ use crate::kubernetes::disruption;
 use crate::kubernetes::eviction;
 
 use super::CheckContext;
+use super::outages::POD_LOSS_CODES;
 
 /// The speed at which a drainer takes its nodes.
 #[derive(Clone, Copy)]
@@ -116,11 +117,18 @@ pub(super) fn raise_notes(context: &CheckContext<'_>, findings: &mut [Finding]) 
         let is_minor = context.component(&key.kind, &key.namespace, &key.name).is_some()
             || context.circumstances.why_covered(key).is_some();
         let object = workload_ref(key);
+        // Another finding may carry its outage, such as a Pending replacement. No PDB helps then.
+        let is_reported = findings.iter().any(|finding| {
+            finding.object == object
+                && finding.severity > Severity::Info
+                && POD_LOSS_CODES.contains(&finding.code)
+        });
         let mut own = findings
             .iter_mut()
             .filter(|finding| finding.object == object && finding.code == Code::SingleReplica);
         if !is_tolerated
             && !is_minor
+            && !is_reported
             && let Some(note) = own.find(|finding| finding.severity == Severity::Info)
         {
             *note = overtaken.finding(context.fixes());

@@ -1,9 +1,11 @@
 # kubectl waits for the end of the old pod, but not for its replacement.
-nodes: [a1, a2, b1, b2, c1, c2]
+nodes: [a1, a2, b1, b2, c1, c2, d1, d2]
+nodeFields: {d1: {labels: {pool: d}}, d2: {labels: {pool: d}}}
 run:
   ml/slow: {on: [a1, a2], startup: 600}
   ml/paced: {on: [b1, b2], startup: 600, budget: {maxUnavailable: 1}}
   ml/quick: {on: [c1, c2], startup: 5}
+  ml/pooled: {on: [d1, d2], startup: 600, spec: {nodeSelector: {pool: d}}}
 cases:
   without a PDB, and the plan waits long enough:
     {ask: [a1, a2, --max-downtime, 1m], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], hides: [--timeout=10m]}
@@ -12,3 +14,5 @@ cases:
   with a quick start:
     {ask: [c1, c2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], shows: [scale quick to 3 replicas]}
   with a quick start that is tolerated: {ask: [c1, c2, --max-downtime, 1m], verdict: safe, outcome: finishes, exit: 0}
+  without room for a replacement, a PDB is not advised:
+    {ask: [d1, d2], verdict: unsafe, outcome: finishes, exit: 1, findings: [replacement-pending: unsafe], hides: [add a PDB]}
