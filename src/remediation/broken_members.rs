@@ -50,8 +50,8 @@ pub(super) fn advise(findings: &mut Findings, context: FixContext<'_>, kubectl: 
         let Some((root, why, advice)) = present::workloads::repair_of(&facts, &key) else {
             return;
         };
-        // Drains and rollouts name such a node themselves.
-        if root.kind == "Node" && finding.code != Code::QuorumLost {
+        // Drains name such a node themselves.
+        if root.kind == "Node" && !matches!(finding.code, Code::QuorumLost | Code::RolloutStalls) {
             return;
         }
         let repair = match &advice.fix {

@@ -6,13 +6,12 @@ nodeFields:
   gpu2: {allocatable: {nvidia.com/gpu: '2'}, object: {spec: {unschedulable: true}}}
 run:
   ai/model:
-    on: [gpu1, gpu1]
+    on: [gpu1, '']
     container: {resources: {requests: {nvidia.com/gpu: '1'}, limits: {nvidia.com/gpu: '1'}}}
     budget: {minAvailable: 1}
     each:
       - {}
-      - spec: {nodeName: null}
-        status: {phase: Pending, conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable}]}
+      - status: {phase: Pending, conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable}]}
 cases:
   a drain offers only the node with a GPU:
     {ask: [gpu1], verdict: unsafe, outcome: hangs, exit: 1, findings: [pdb-blocks-drain], shows: [uncordon gpu2], hides: [uncordon cpu1]}
