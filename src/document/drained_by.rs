@@ -20,6 +20,8 @@ pub struct DrainedBy {
     pub skips_blocked_nodes: bool,
     /// Whether the user can raise its time limit.
     pub can_wait_longer: bool,
+    /// Whether it takes the next node only when the replacements from the last one are Ready.
+    pub waits_for_replacements: bool,
 }
 
 impl DrainedBy {
@@ -28,7 +30,11 @@ impl DrainedBy {
         node_fate: NodeFate::Uncordoned,
         skips_blocked_nodes: false,
         can_wait_longer: true,
+        waits_for_replacements: false,
     };
+
+    /// The command `drain`, which runs kubectl for one node at a time.
+    pub(crate) const PLUGIN: Self = Self { waits_for_replacements: true, ..Self::KUBECTL };
 
     /// Returns whether the user runs the drain, and can therefore pass flags to it.
     pub(crate) fn is_kubectl(self) -> bool {

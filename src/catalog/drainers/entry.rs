@@ -299,6 +299,7 @@ impl Drainer {
             node_fate,
             skips_blocked_nodes: self.on_timeout == TimeoutAction::Skips && !self.keeps_cordon,
             can_wait_longer: self.settings.iter().any(|setting| setting.only_waits),
+            waits_for_replacements: false,
         }
     }
 }

@@ -110,6 +110,10 @@ pub(super) fn raise_notes(context: &CheckContext<'_>, findings: &mut [Finding]) 
     let stopped: Vec<&Pod> = removed.map(|(_, candidate)| candidate.pod).collect();
 
     for overtaken in find(context.snapshot, &stopped, Pace::KUBECTL) {
+        // A model without a probe is Ready before it has loaded.
+        if context.drained_by.waits_for_replacements && overtaken.replicas.wait() != Wait::Engines {
+            continue;
+        }
         let key = &overtaken.replicas.key;
         let is_tolerated = context
             .max_downtime

@@ -75,7 +75,7 @@ impl Question {
             flag_args,
             one_by_one: false,
             later_nodes: Vec::new(),
-            drained_by: DrainedBy::KUBECTL,
+            drained_by: DrainedBy::PLUGIN,
             accept: Vec::new(),
             max_downtime: None,
             kubectl: CommandBuilder::new(connection.to_shell_args()),
