@@ -333,7 +333,7 @@ pub(super) fn edit_rendered(
 }
 
 /// Returns the first PDB that selects the pods of a workload.
-pub(super) fn of_workload<'a>(
+pub(crate) fn of_workload<'a>(
     snapshot: &'a Snapshot,
     key: &WorkloadKey,
 ) -> Option<&'a PodDisruptionBudget> {

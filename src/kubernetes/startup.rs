@@ -27,7 +27,7 @@ const MIN_AGE_AT_RESTART: u32 = 20;
 
 /// Seconds that the controller, the scheduler and the kubelet may add. Times in a status are also
 /// truncated to whole seconds.
-const CONTROL_LOOP_SECONDS: u32 = 6;
+pub(crate) const CONTROL_LOOP_SECONDS: u32 = 6;
 
 /// The default `terminationGracePeriodSeconds`.
 const DEFAULT_GRACE: u32 = 30;

@@ -21,7 +21,9 @@ use crate::document::risk::Cause;
 use crate::document::seconds::DurationRange;
 use crate::fixes::{FixContext, budget};
 use crate::kubernetes::disruption;
+use crate::kubernetes::drain::DrainFlags;
 use crate::kubernetes::eviction;
+use crate::kubernetes::startup;
 
 use super::CheckContext;
 use super::outages::POD_LOSS_CODES;
@@ -56,8 +58,9 @@ pub(crate) struct Overtaken<'a> {
     pub replicas: Replicas<'a>,
     /// The last of its pods that stops.
     pub last: &'a Pod,
-    startup: DurationRange,
-    downtime: DurationRange,
+    /// Both are `None` if no pod shows how long a start takes.
+    startup: Option<DurationRange>,
+    downtime: Option<DurationRange>,
     pace: Pace,
 }
 
@@ -81,15 +84,17 @@ pub(crate) fn find<'a>(
         let pauses =
             count_nodes_to_break(&pods, &evicted)?.div_ceil(pace.batch_size).saturating_sub(1);
         let time = u32::try_from(pauses).unwrap_or(u32::MAX).saturating_mul(pace.pause_seconds);
-        let startup = DurationRange::from(replicas.startup()?);
-        if pauses == 0 || startup.most <= time || is_held_by_budget(snapshot, &replicas, &pods) {
+        let startup = replicas.startup().map(DurationRange::from);
+        // No estimate is shorter than that of a pod that is Ready at once.
+        let needed = startup.map_or(startup::CONTROL_LOOP_SECONDS, |startup| startup.most);
+        if pauses == 0 || needed <= time || is_held_by_budget(snapshot, &replicas, &pods) {
             return None;
         }
         Some(Overtaken {
             replicas,
             last,
             startup,
-            downtime: DurationRange::new(0, startup.most - time),
+            downtime: startup.map(|startup| DurationRange::new(0, startup.most - time)),
             pace,
         })
     });
@@ -114,10 +119,14 @@ pub(super) fn raise_notes(context: &CheckContext<'_>, findings: &mut [Finding]) 
         if context.drained_by.waits_for_replacements && overtaken.replicas.wait() != Wait::Engines {
             continue;
         }
+        if overtaken.starts_during_pre_stop(&model.flags) {
+            continue;
+        }
         let key = &overtaken.replicas.key;
         let is_tolerated = context
             .max_downtime
-            .is_some_and(|limit| limit.as_secs() >= overtaken.startup.most.into());
+            .zip(overtaken.startup)
+            .is_some_and(|(limit, startup)| limit.as_secs() >= startup.most.into());
         let is_minor = context.component(&key.kind, &key.namespace, &key.name).is_some()
             || context.circumstances.why_covered(key).is_some();
         let object = workload_ref(key);
@@ -179,14 +188,39 @@ fn is_held_by_budget(snapshot: &Snapshot, replicas: &Replicas<'_>, pods: &[Vec<&
 }
 
 impl Overtaken<'_> {
+    /// Returns whether a replacement is Ready before the `preStop` hook of the old pod ends, for
+    /// which kubectl waits. A ReplicaSet replaces a pod as soon as it terminates
+    /// (`pkg/controller/controller_utils.go`, IsPodActive).
+    fn starts_during_pre_stop(&self, flags: &DrainFlags) -> bool {
+        let Some(startup) = self.startup else { return false };
+        let needed = u64::from(startup.most);
+        matches!(self.replicas.key.kind, WorkloadKind::Deployment | WorkloadKind::ReplicaSet)
+            && self.replicas.answering().into_iter().flatten().all(|pod| {
+                let hook = u64::from(startup::pre_stop_seconds(&pod.spec));
+                hook.min(flags.effective_grace_period(pod).as_secs()) >= needed
+            })
+    }
+
     pub(crate) fn finding(&self, context: FixContext<'_>) -> Finding {
         let Replicas { key, role, .. } = &self.replicas;
-        let (name, start) = (name_with_role(&key.name, *role), self.startup.format_long());
+        let name = name_with_role(&key.name, *role);
+        let start =
+            self.startup.map_or_else(|| "an unknown time".to_owned(), |it| it.format_long());
         let (why, step, cause) = if self.replicas.wait() == Wait::Engines {
             (
                 "load, and the next drain does not wait",
                 format!(
                     "reboot the nodes of {name} with the script of drain-plan, which waits for the load"
+                ),
+                Code::SingleReplica,
+            )
+        } else if let Some(budget) = budget::of_workload(context.snapshot, key) {
+            // A second PDB would fail every eviction.
+            (
+                "start, and the PDB does not make the next drain wait",
+                format!(
+                    "change PDB {} so that it allows one eviction at a time",
+                    budget.metadata.name
                 ),
                 Code::SingleReplica,
             )
@@ -218,7 +252,7 @@ impl Overtaken<'_> {
     }
 
     fn harm(&self) -> Harm {
-        Harm::of_outage(Importance::Ordinary, true, Some(self.downtime))
+        Harm::of_outage(Importance::Ordinary, true, self.downtime)
     }
 
     pub(crate) fn downtime(&self) -> Downtime {

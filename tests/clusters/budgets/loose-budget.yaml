@@ -3,8 +3,8 @@ nodes: [n1, n2, n3]
 run:
   app/web: {on: [n1, n2]}
 cases:
-  a possible outage that the PDB allows is an info:
-    {ask: [n1, n2], verdict: safe, outcome: finishes, exit: 0, findings: [single-replica: info], document: {/losses/0/lowest: 0}}
+  the PDB allows an outage, and no second PDB is advised:
+    {ask: [n1, n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/losses/0/lowest: 0}, hides: [add a PDB]}
   drain-plan puts the nodes of the two replicas in separate steps:
     {ask: [drain-plan, n1, n2, --max-unavailable, "2"], verdict: safe, exit: 0, document: {/steps/0/nodes: [n1], /steps/1/nodes: [n2]}}
 ---

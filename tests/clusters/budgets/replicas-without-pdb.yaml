@@ -15,4 +15,4 @@ cases:
     ask: [drain-plan, n2, n3, --max-unavailable, "2"]
     verdict: safe
     exit: 0
-    document: {/steps/0/nodes: [n2], /steps/1/nodes: [n3], /neverTogether/0/nodes: [n2, n3], /neverTogether/0/why: "api may have no Ready pod until a replacement is Ready"}
+    document: {/steps/0/nodes: [n2], /steps/1/nodes: [n3], /neverTogether/0/nodes: [n2, n3], /neverTogether/0/why: "api may lose all replicas: they take an unknown time to start, and no PDB makes the next drain wait"}

@@ -4,7 +4,7 @@ namespaces: [app]
 run: {}
 cases:
   a pod is recreated while the lower ordinal is still running:
-    {ask: [n1, n2], verdict: safe, outcome: finishes, exit: 0, document: {/evictions/0/replacement/outcome: lands, /evictions/1/replacement/outcome: lands}}
+    {ask: [n1, n2], verdict: at-risk, outcome: finishes, exit: 1, findings: [single-replica: at-risk], document: {/evictions/0/replacement/outcome: lands, /evictions/1/replacement/outcome: lands}}
   a pod may not be recreated while the lower ordinal is Terminating:
     {ask: [n3, n4], verdict: at-risk, outcome: hangs, exit: 1, findings: [replacement-not-created: at-risk], document: {/findings/0/code: replacement-not-created, /findings/0/certainty: possible}}
   a pod is not recreated if the lower ordinal is unready and a PDB blocks its eviction:
