@@ -101,6 +101,8 @@ pub(crate) fn assess(
         let steps_before = steps.len();
         while !remaining.is_empty() {
             let node = remaining.remove(0);
+            let later = remaining.iter().chain(deferred.iter().map(|(node, _)| node));
+            planner.request.later_nodes = later.cloned().collect();
             let (single, successors) =
                 planner.preflight_with_cluster_changes(std::slice::from_ref(&node));
             let can_finish = drain_can_finish_with_quorum(&single);
@@ -142,6 +144,7 @@ pub(crate) fn assess(
         remaining = deferred.into_iter().map(|(node, _)| node).collect();
     }
     planner.sequence = DrainSequence::new(Baseline::new(snapshot), &clusters);
+    planner.request.later_nodes.clear();
     planner.record_conflicting_node_pairs(&steps);
     blocked.iter().for_each(|(_, document)| record_findings(&mut collector, document));
     let step_nodes: Vec<&[String]> = steps.iter().map(|step| step.nodes.as_slice()).collect();

@@ -195,7 +195,8 @@ fn downgrade_to_possible(finding: Finding) -> Finding {
         Severity::Unsafe => Severity::AtRisk,
         other => other,
     };
-    let message = if finding.certainty == Certainty::Certain && severity > Severity::Info {
+    let is_hedged = finding.certainty != Certainty::Certain || finding.message.contains(" may ");
+    let message = if !is_hedged && severity > Severity::Info {
         format!("it may happen that {}", finding.message)
     } else {
         finding.message

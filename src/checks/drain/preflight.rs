@@ -159,7 +159,11 @@ pub(crate) fn evaluate_drain(
     request: &DrainRequest,
     options: EvaluationOptions,
 ) -> (DrainPreflight, Vec<SnapshotChanges>) {
-    let effort = Effort { has_next_drain: options.max_successors > 0, quick: options.quick };
+    let effort = Effort {
+        has_next_drain: options.max_successors > 0,
+        keeps_several_states: options.max_successors > 1,
+        quick: options.quick,
+    };
     with_traces(baseline, request, effort, |traces| {
         let snapshot = baseline.snapshot();
         let summary = DrainSummary::new(traces, installations, request);

@@ -234,6 +234,7 @@ impl<'a> DrainerSimulation<'a> {
             flags,
             flag_args: args.map(str::to_owned).to_vec(),
             one_by_one: false,
+            later_nodes: options.request.nodes.clone(),
             drained_by: options.drainer.drained_by(),
             ..options.request.clone()
         };
@@ -270,6 +271,7 @@ impl<'a> DrainerSimulation<'a> {
         let drainer = self.options.drainer;
         let deletes_old_nodes = drainer.old_node == OldNodeFate::Gone;
         let untouched = self.current.clone();
+        self.request.later_nodes.retain(|node| !nodes.contains(node));
         if !drainer.cordons_all {
             let adds_nodes =
                 matches!(drainer.new_node, NewNodeTiming::First | NewNodeTiming::WhenPending);

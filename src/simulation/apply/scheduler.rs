@@ -59,7 +59,7 @@ pub(crate) fn schedule_replicas<'a>(
     if models.is_empty() {
         return Scheduled { baseline, preempted: false };
     }
-    let effort = Effort { has_next_drain: true, quick: true };
+    let effort = Effort { has_next_drain: true, quick: true, ..Effort::default() };
     let templates = PodTemplates::new(snapshot, &[], &models).with_later_drains(&[], effort);
     let trace = trace::settle(&baseline, &templates, seed);
     // Most preemption victims are not part of the model, and appear only in `victims`.

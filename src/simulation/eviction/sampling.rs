@@ -24,6 +24,11 @@
 //!
 //! If [`order`] proves that the result is the same wherever replacements go, one scheduling order
 //! represents all.
+//!
+//! # Consecutive drains
+//!
+//! The next drain starts from the first run. That run breaks ties in favor of a later drain's node
+//! that already has a pod of the same workload, because that drain then takes both.
 
 mod facts;
 pub(crate) mod order;
@@ -81,6 +86,9 @@ pub(crate) enum PlacementStrategy {
     Scored(i64),
     /// Picks a best-scoring node, but breaks every tie against this controller's replacements.
     WorstTieBreak(ControllerId),
+    /// Picks a best-scoring node, but prefers one that is drained later and has a pod of the same
+    /// workload.
+    BesidePeer,
     /// Picks any feasible node.
     Anywhere,
     /// Picks the feasible node that is worst for this controller's replacements.
@@ -102,8 +110,10 @@ pub(crate) struct RunResults<'a> {
 pub(crate) struct Sampler<'a, 'b> {
     pub(super) model: &'b Model<'a>,
     pub(super) drained: NodeSet,
-    /// The nodes that later drains take.
+    /// The nodes that later drains take, if runs have to tell them apart.
     pub(super) later_nodes: NodeSet,
+    /// For each controller, the nodes of later drains that have a pod of its workload.
+    pub(super) later_peers: IdVec<ControllerId, NodeSet>,
     /// Pending pods outside the model that may take capacity from replacements.
     pub(super) pending_rivals: Vec<PendingRival<'a>>,
     /// The first controllers whose replacements may or may not find a node, depending on where
@@ -134,6 +144,10 @@ pub(crate) struct Sampler<'a, 'b> {
 pub(crate) fn simulate_runs<'a>(model: &Model<'a>) -> RunResults<'a> {
     let mut sampler = Sampler::new(model);
     let mut final_states = sampler.scored_runs();
+    if !sampler.order_independent && sampler.later_peers.iter().any(|nodes| !nodes.is_empty()) {
+        let mut chooser = Chooser::random(run_seed(0));
+        final_states.insert(0, sampler.run_once(PlacementStrategy::BesidePeer, &mut chooser));
+    }
     if !sampler.order_independent && !model.effort.quick {
         sampler.has_capacity = controllers_with_room(model, &final_states);
         final_states.extend(sampler.adversarial_runs());
@@ -159,6 +173,18 @@ fn controllers_with_room(
     has_room
 }
 
+fn later_peers(model: &Model<'_>) -> IdVec<ControllerId, NodeSet> {
+    if model.later_nodes.is_empty() {
+        return model.controllers.map(|_| NodeSet::default());
+    }
+    let later: NodeSet = model.later_nodes.iter().copied().collect();
+    model.controllers.map(|controller| {
+        let peers = model.workloads[controller.workload].staying.iter();
+        let nodes = peers.filter_map(|pod| model.placement.node_id(pod.node()?));
+        nodes.filter(|node| later.contains(*node)).collect()
+    })
+}
+
 /// The strategy of a sampled run, and the number that selects its seed.
 type PlannedRun = (PlacementStrategy, usize);
 
@@ -174,7 +200,7 @@ impl<'a, 'b> Sampler<'a, 'b> {
         if !sampler.order_dependent.is_empty() {
             sampler.pending_rivals = pending_rivals;
         }
-        sampler.order_independent = model.later_nodes.is_empty()
+        sampler.order_independent = sampler.later_nodes.is_empty()
             && sampler.order_dependent.is_empty()
             && sampler.waiting_pods_stay_pending();
         sampler
@@ -203,7 +229,11 @@ impl<'a, 'b> Sampler<'a, 'b> {
     pub(crate) fn without_order_check(model: &'b Model<'a>) -> Self {
         Self {
             drained: model.nodes.iter().copied().collect(),
-            later_nodes: model.later_nodes.iter().copied().collect(),
+            later_nodes: match model.effort.keeps_several_states {
+                true => model.later_nodes.iter().copied().collect(),
+                false => NodeSet::default(),
+            },
+            later_peers: later_peers(model),
             order_independent: false,
             order_dependent: Vec::new(),
             pending_rivals: Vec::new(),

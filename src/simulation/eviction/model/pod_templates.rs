@@ -30,8 +30,7 @@ pub struct PodTemplates {
     pub(super) victims: BTreeSet<(String, String)>,
     /// Whether `victims` includes the pods that restart with their group.
     pub(super) restarts_groups: bool,
-    /// Nodes that later drains will take. It matters which of these a pod lands on, even if they
-    /// are otherwise equivalent.
+    /// Nodes that later drains will take.
     pub(super) later_nodes: Vec<String>,
     pub(super) effort: Effort,
 }
@@ -42,6 +41,9 @@ pub struct Effort {
     /// Whether another drain follows. Replacement placement then matters even if it does not change
     /// the result of this drain.
     pub has_next_drain: bool,
+    /// Whether the next drain starts from several states. It then matters which node of a later
+    /// drain a pod lands on, even if they are otherwise equivalent.
+    pub keeps_several_states: bool,
     /// Whether a few runs are enough.
     pub quick: bool,
 }

@@ -212,33 +212,42 @@ impl<'a> Run<'_, 'a, '_> {
             return first;
         }
         if !self.sampler.order_independent {
-            return self.pick_by_strategy(state, index, incoming, nodes);
+            return self.pick_by_strategy(self.strategy, state, index, incoming, nodes);
         }
         // The choice only affects later drains. Use a separate random chooser, so that it adds no
         // paths to the enumeration.
         let drain: usize = self.model.nodes.iter().copied().map(usize::from).sum();
         let random_chooser = Chooser::random(run_seed(drain + (usize::from(index) << 32)));
         let main_chooser = std::mem::replace(self.chooser, random_chooser);
-        let node = self.pick_by_strategy(state, index, incoming, nodes);
+        let node =
+            self.pick_by_strategy(PlacementStrategy::BesidePeer, state, index, incoming, nodes);
         *self.chooser = main_chooser;
         node
     }
 
-    /// Picks a node according to the run's strategy.
     fn pick_by_strategy(
         &mut self,
+        strategy: PlacementStrategy,
         state: &RunState<'a>,
         index: ReplacementId,
         incoming: &IncomingPod<'a>,
         nodes: &NodeSet,
     ) -> NodeId {
         let controller = state.replacements[index].controller;
-        match self.strategy {
+        match strategy {
             PlacementStrategy::Anywhere => {
                 nodes.iter().nth(self.chooser.pick(nodes.len())).unwrap_or_default()
             }
             PlacementStrategy::Scored(leeway) => {
                 let best = self.best_scoring_nodes(state, controller, incoming, nodes, leeway);
+                best[self.chooser.pick(best.len())]
+            }
+            PlacementStrategy::BesidePeer => {
+                let mut best = self.best_scoring_nodes(state, controller, incoming, nodes, 0);
+                let peers = &self.sampler.later_peers[controller];
+                if best.iter().any(|node| peers.contains(*node)) {
+                    best.retain(|node| peers.contains(*node));
+                }
                 best[self.chooser.pick(best.len())]
             }
             PlacementStrategy::WorstTieBreak(target) => {
@@ -357,7 +366,9 @@ impl<'a> Run<'_, 'a, '_> {
             .iter()
             .map(|obstacle| obstacle.nodes.clone());
 
-        let next = self.model.later_nodes.iter().map(|node| NodeSet::from_iter([*node]));
+        let later =
+            self.model.later_nodes.iter().filter(|node| self.sampler.later_nodes.contains(**node));
+        let next = later.map(|node| NodeSet::from_iter([*node]));
         let bad = std::iter::once(state.crashing_nodes(self.model, index, nodes))
             .chain(with_obstacles)
             .chain([self.sampler.drained.clone()])
