@@ -7,7 +7,7 @@ use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::drained_by::NODE_PLACEHOLDER;
 use crate::document::finding::Advice;
-use crate::document::finding::{Certainty, Finding, Remedy};
+use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::document::harm::{Harm, HarmClass};
 use crate::document::object_change::PACING_BUDGET_SUFFIX;
 use crate::fixes::budget;
@@ -55,7 +55,11 @@ fn lost_quorum_finding(context: &CheckContext<'_>, id: WorkloadId) -> Option<Fin
         }
         false => "until you fix it".to_owned(),
     };
-    let severity = grade_quorum(certainty);
+    // kubectl takes the next node as soon as the old pod is gone, so the member is rarely back by then.
+    let is_overtaken = model.nodes.len() > 1
+        && context.drained_by.is_kubectl()
+        && !context.drained_by.waits_for_replacements;
+    let severity = if is_overtaken { Severity::AtRisk } else { grade_quorum(certainty) };
     let has = if certainty == Certainty::Certain { "has" } else { "may have" };
     let message = format!(
         "{} may lose its quorum: it {has} {lowest} of {members} pods Ready {until}",

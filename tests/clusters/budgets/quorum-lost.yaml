@@ -47,10 +47,10 @@ cases:
     absent: [quorum-lost]
   the second node may be drained before the first member is back:
     ask: [first, second]
-    verdict: safe
+    verdict: at-risk
     outcome: finishes
-    exit: 0
-    findings: [quorum-lost: info]
+    exit: 1
+    findings: [quorum-lost: at-risk]
     document:
       /losses/0/quorumLoss: possible
   one PDB prevents both the outage and the loss of the quorum:
