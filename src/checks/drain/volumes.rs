@@ -8,11 +8,12 @@ use crate::checks::{join_names, new_finding, object_ref};
 use crate::cluster::objects::{PersistentVolume, Pod};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
+use crate::document::drained_by::NodeFate;
 use crate::document::finding::{Certainty, Finding, Remedy, Severity};
 use crate::fixes::repair;
 use crate::kubernetes::health;
 use crate::kubernetes::scheduling::{self, Occupant, UnplacedPod};
-use crate::kubernetes::volume_topology::is_accessible;
+use crate::kubernetes::volume_topology::{self, is_accessible, tied_volumes};
 use crate::simulation::eviction::ids::CandidateId;
 use crate::simulation::eviction::model::{Candidate, Workload};
 use crate::simulation::eviction::state::ReplacementStage;
@@ -69,6 +70,11 @@ fn describe_topology(volume: &PersistentVolume) -> String {
     }
 }
 
+/// Returns the remedy for a disk that is deleted with its node.
+pub(crate) fn copy_data_first() -> Remedy {
+    Remedy::new("copy the data to a volume that outlasts its node first, or leave the node out")
+}
+
 /// Returns the remedy for a volume that keeps a replacement Pending.
 pub(crate) fn volume_remedy(
     context: &CheckContext<'_>,
@@ -100,6 +106,18 @@ pub(crate) fn volume_remedy(
         return Remedy::new(format!(
             "bring {node} back, or add a node that can use the volume of {name}"
         ));
+    }
+    if context.drained_by.node_fate == NodeFate::Deleted {
+        let mut pods = entry.members.iter().map(|pod| model.candidates[*pod].pod);
+        let tied = pods.find_map(|pod| tied_volumes(context.snapshot, namespace, &pod.spec).next());
+        if let Some((claim, volume)) = tied {
+            return match volume_topology::zone(volume) {
+                Some(zone) => Remedy::new(format!(
+                    "keep a node in zone {zone}, where the volume of claim {claim} is"
+                )),
+                None => copy_data_first(),
+            };
+        }
     }
     Remedy::new("repair its PersistentVolumeClaims, which no node can use. Then check again")
         .with_command(context.kubectl.read_only_script([

@@ -15,6 +15,7 @@ mod kured;
 mod local_claims;
 mod preparation;
 mod slow_starts;
+mod stranded;
 mod summary;
 
 use std::cmp::Reverse;

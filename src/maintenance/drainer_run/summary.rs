@@ -10,6 +10,7 @@ use crate::catalog::drainers::{
 use crate::checks::budgets::format_threshold;
 use crate::checks::drain::adapted_remedies;
 use crate::checks::drain::sequence::FindingCollector;
+use crate::checks::drain::volumes;
 use crate::checks::present::starting;
 use crate::checks::results::build_header;
 use crate::checks::{new_finding, object_ref, saturating_i64};
@@ -18,7 +19,7 @@ use crate::cluster::objects::{Node, Pod, PodDisruptionBudget};
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::drainer_run::{DrainerInfo, DrainerRun, ForcedPod, RunStep, SettingInfo};
-use crate::document::finding::{Certainty, Finding, Remedy, Severity};
+use crate::document::finding::{Certainty, Finding, Severity};
 use crate::document::findings::Findings;
 use crate::document::header::Header;
 use crate::document::outcome::DrainOutcome;
@@ -28,7 +29,7 @@ use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::{self, FilterResult, KeepReason, WaitReason};
 use crate::maintenance::drainer_run::exclusions::{self, ExcludedNode};
 use crate::maintenance::drainer_run::local_claims::{LocalClaim, local_claims};
-use crate::maintenance::drainer_run::{BatchDrain, RunOptions, kured};
+use crate::maintenance::drainer_run::{BatchDrain, RunOptions, kured, stranded};
 use crate::simulation::apply::{node_pool, scheduler};
 use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::eviction::successor::original_name;
@@ -108,6 +109,9 @@ pub(super) fn build_run_document(
                 .map(|finding| adapted_remedies::for_drainer(options.drainer, finding.clone())),
         );
         collector.add_unknowns(&batch.document);
+    }
+    if drainer.old_node == OldNodeFate::Gone {
+        stranded::share_repairs(&mut findings, end.snapshot);
     }
     let lost = match drainer.loses_local_data() && refusing.is_empty() {
         true => local_claims(end.snapshot, &drainer.eligible_nodes(end.snapshot, &request.nodes)),
@@ -421,10 +425,7 @@ fn lost_data_finding(drainer: &Drainer, claim: &LocalClaim) -> Finding {
             }
             .to_owned(),
         )
-        .with_remedy(Remedy::new(
-            "copy the data to a volume that outlasts its node first, or leave the node \
-                out",
-        ))
+        .with_remedy(volumes::copy_data_first())
 }
 
 /// Builds the finding for a pod that is deleted despite a PDB, or a mark that protects it.

@@ -12,6 +12,8 @@ cases:
       /lostData: [db/data-pg-0, db/data-pg-1, db/data-pg-2]
       /pending: [db/pg-0]
       /moreNodes: null
+    shows: [copy the data]
+    hides: [allow one eviction, get pg-0 Ready, repair its PersistentVolumeClaims]
 ---
 apiVersion: v1
 kind: Node
