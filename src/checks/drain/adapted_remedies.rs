@@ -1,12 +1,15 @@
 //! Adapts the remedies of a drain to a drainer other than kubectl, or to a later step of a plan.
 
 use crate::catalog::drainers::{Drainer, OldNodeFate};
+use crate::checks::object_ref;
 use crate::cluster::snapshot::Snapshot;
 use crate::document::codes::Code;
 use crate::document::finding::Advice;
 use crate::document::finding::{Finding, Remedy, RemedyTiming};
 use crate::document::preflight::DrainPreflight;
 use crate::document::script::Script;
+use crate::fixes::budget;
+use crate::kubernetes::workloads::WorkloadKey;
 use crate::simulation::eviction::successor;
 
 /// Replaces the advice that works only for kubectl: to uncordon the node, to add a flag, or to
@@ -27,6 +30,38 @@ pub(crate) fn for_drainer(drainer: &Drainer, finding: Finding) -> Finding {
             finding.with_remedy(Remedy::new("add or free a node that can run it"))
         }
         _ => finding,
+    }
+}
+
+/// A pod without its volume is missing in all later batches, although it is Ready now. So a PDB that
+/// then blocks, or a quorum that is then lost, gets the repair of the volume. `findings` are in the
+/// order of their batches.
+pub(crate) fn blame_lost_volumes(findings: &mut [Finding], start: &Snapshot) {
+    for index in 0..findings.len() {
+        let Some((pinned, later)) = findings[index..].split_first_mut() else { break };
+        if pinned.code != Code::VolumePinned {
+            continue;
+        }
+        let workload = &pinned.object;
+        let namespace = workload.namespace.as_deref().unwrap_or_default();
+        let key = WorkloadKey::new(&workload.kind, namespace, &workload.name);
+        // A PDB that blocks from the start has a cause of its own.
+        let budget = budget::of_workload(start, &key)
+            .filter(|budget| budget.status.disruptions_allowed > 0)
+            .map(|budget| object_ref("PodDisruptionBudget", namespace, &budget.metadata.name));
+        for finding in later {
+            let follows = match finding.code {
+                Code::QuorumLost => finding.object == *workload,
+                Code::PdbBlocksDrain | Code::EvictionBypassesBudget => {
+                    Some(&finding.object) == budget.as_ref()
+                }
+                _ => false,
+            };
+            if follows {
+                finding.remedy = Remedy { timing: RemedyTiming::First, ..pinned.remedy.clone() };
+                finding.fix = None;
+            }
+        }
     }
 }
 

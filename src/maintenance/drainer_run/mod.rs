@@ -15,7 +15,6 @@ mod kured;
 mod local_claims;
 mod preparation;
 mod slow_starts;
-mod stranded;
 mod summary;
 
 use std::cmp::Reverse;

@@ -29,7 +29,7 @@ use crate::gpustack::install::Installations;
 use crate::kubernetes::drain::{self, FilterResult, KeepReason, WaitReason};
 use crate::maintenance::drainer_run::exclusions::{self, ExcludedNode};
 use crate::maintenance::drainer_run::local_claims::{LocalClaim, local_claims};
-use crate::maintenance::drainer_run::{BatchDrain, RunOptions, kured, stranded};
+use crate::maintenance::drainer_run::{BatchDrain, RunOptions, kured};
 use crate::simulation::apply::{node_pool, scheduler};
 use crate::simulation::eviction::baseline::Baseline;
 use crate::simulation::eviction::successor::original_name;
@@ -111,7 +111,7 @@ pub(super) fn build_run_document(
         collector.add_unknowns(&batch.document);
     }
     if drainer.old_node == OldNodeFate::Gone {
-        stranded::share_repairs(&mut findings, end.snapshot);
+        adapted_remedies::blame_lost_volumes(&mut findings, end.snapshot);
     }
     let lost = match drainer.loses_local_data() && refusing.is_empty() {
         true => local_claims(end.snapshot, &drainer.eligible_nodes(end.snapshot, &request.nodes)),
